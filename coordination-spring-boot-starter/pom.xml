@@ -402,6 +402,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- To ask whether a scheduler is clustered -->
+            <groupId>org.quartz-scheduler</groupId>
+            <artifactId>quartz</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <!-- To clear the cache of a session -->
             <groupId>org.mybatis</groupId>
             <artifactId>mybatis</artifactId>

@@ -17,7 +17,7 @@ s#<groupId>tools.jackson.core</groupId>#&<version>3.1.7</version>#
 
 # Spring Boot 3 configures every library that it finds. It would connect to a Redis on localhost, and scan classes that are wrong on purpose.
 s#<argLine>#&-Dmanagement.health.redis.enabled=false -Dspring.autoconfigure.exclude= #
-s#spring\.autoconfigure\.exclude=#&org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration,org.springframework.boot.autoconfigure.data.redis.RedisRepositoriesAutoConfiguration,org.springframework.boot.autoconfigure.integration.IntegrationAutoConfiguration,org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration,#g
+s#spring\.autoconfigure\.exclude=#&org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration,org.springframework.boot.autoconfigure.data.redis.RedisRepositoriesAutoConfiguration,org.springframework.boot.autoconfigure.integration.IntegrationAutoConfiguration,org.springframework.boot.autoconfigure.quartz.QuartzAutoConfiguration,org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration,#g
 s#AutoConfiguration, -XX#AutoConfiguration -XX#
 
 # Moved types

@@ -93,21 +93,21 @@ final class LoggingMessageObserver implements MessageObserver {
             log.info(
                     "No longer waiting for {}: it was replaced by a later process with the same node id.",
                     left.process());
+        } else if (left.reason() == MemberLeft.Reason.GOODBYE) {
+            // Its listeners have stopped, so it is expected to miss the last messages
+            log.info("No longer waiting for {}: it has shut down.", left.process());
         } else if (left.firstUnhandled() == 0) {
             log.info(
                     "No longer waiting for {} ({}). It has handled all messages from this instance.",
                     left.process(),
                     left.reason());
         } else {
-            // A process that shuts down is expected to miss the last messages
-            log.atLevel(left.reason() == MemberLeft.Reason.GOODBYE ? Level.INFO : Level.WARN)
-                    .log(
-                            "No longer waiting for {} ({}). It has not handled messages {} to {} from"
-                                    + " this instance.",
-                            left.process(),
-                            left.reason(),
-                            left.firstUnhandled(),
-                            left.lastUnhandled());
+            log.warn(
+                    "No longer waiting for {} ({}). It has not handled messages {} to {} from" + " this instance.",
+                    left.process(),
+                    left.reason(),
+                    left.firstUnhandled(),
+                    left.lastUnhandled());
         }
     }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of a connection. */
 public enum ConnectionState {
-    /** The connection has not been opened yet, or was closed deliberately. */
+    /** The connection has not been opened yet, or has ended. */
     DISCONNECTED,
     /** The connection is being opened for the first time, or again after it failed. */
     CONNECTING,
@@ -17,33 +17,25 @@ public enum ConnectionState {
     CONNECTED,
     /** The connection was lost and is being reopened. */
     RECONNECTING,
-    /** The connection could not be opened and is not currently being retried. */
+    /** The connection could not be opened, or has broken. */
     FAILED,
     /** The connection is permanently closed. */
     CLOSED;
 
     /**
      * {@return the allowed transitions, without actions} To add actions, define the same states and transitions
-     * yourself.
+     * yourself. Any state may follow any other, and itself, with two exceptions: {@link #CLOSED} is final, and
+     * {@link #CONNECTING} is refused while connecting or connected, so that only one caller opens the connection.
      *
      * @param name the name of the definition, used for display, meters and logs
      */
     public static StateDefinition<ConnectionState, Void> definition(String name) {
         StateDefinitionBuilder<ConnectionState, Void> builder = StateDefinition.named(name);
-        return builder.initial(DISCONNECTED)
-                .ends(CLOSED)
-                .transition(DISCONNECTED, CONNECTING)
-                .transition(CONNECTING, CONNECTED)
-                .transition(CONNECTING, FAILED)
-                .transition(CONNECTING, DISCONNECTED)
-                .transition(CONNECTED, RECONNECTING)
-                .transition(CONNECTED, DISCONNECTED)
-                .transition(RECONNECTING, CONNECTED)
-                .transition(RECONNECTING, FAILED)
-                .transition(RECONNECTING, DISCONNECTED)
-                .transition(FAILED, CONNECTING)
-                .transitionFromAny(CLOSED, transition -> transition)
-                .build();
+        builder.initial(DISCONNECTED).ends(CLOSED).transitionFromAny(CONNECTING, transition -> transition, CONNECTED);
+        for (ConnectionState state : List.of(CONNECTED, RECONNECTING, FAILED, DISCONNECTED)) {
+            builder.transitionFromAny(state, transition -> transition).transition(state, state);
+        }
+        return builder.transitionFromAny(CLOSED, transition -> transition).build();
     }
 
     /** Returns the next state of the connection to the other instances, or null if the state is up to date. */

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,10 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private final @Nullable Channel channel;
     private final Executor workers;
     private final Stepper stepper;
+
+    /** Keeps an update from reporting a state of the links that another update has outdated. */
+    private final ReentrantLock linkUpdates = new ReentrantLock();
+
     private final List<Consumer<? super ConnectionStatus>> watchers = new CopyOnWriteArrayList<>();
 
     // Accessed only while holding the stepper's lock
@@ -169,6 +174,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
      * meantime.
      */
     private void updateLinkState(AtomicStateManager<ConnectionState, Void> linksConnection) {
+        linkUpdates.lock();
         try {
             ConnectionState nextState = nextState(linksConnection.state());
             while (nextState != null && linksConnection.transitionTo(nextState).isDone()) {
@@ -176,6 +182,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
             }
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
+        } finally {
+            linkUpdates.unlock();
         }
     }
 

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Builds an {@link InstanceCoordinator}. Not thread-safe. */
 public final class CoordinatorBuilder {
 
-    private static final int MAX_GROUPS = 1_000;
-
     private final ProcessId self;
     private final DistributedLockManager locks;
     private final SortedMap<String, GroupSettings> groups = new TreeMap<>();
@@ -46,8 +44,8 @@ public final class CoordinatorBuilder {
 
     /** Adds a group that this instance belongs to. All instances of a group must use the same lease. */
     public CoordinatorBuilder group(String name, GroupSettings settings) {
-        if (groups.size() >= MAX_GROUPS && !groups.containsKey(name)) {
-            throw new IllegalArgumentException("There must be at most " + MAX_GROUPS + " groups.");
+        if (!groups.containsKey(name)) {
+            GroupSettings.requireRoomFor(name, groups.size());
         }
         groups.put(GroupSettings.requireName(name), Objects.requireNonNull(settings, "settings"));
         return this;

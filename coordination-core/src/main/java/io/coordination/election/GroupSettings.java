@@ -22,6 +22,7 @@ public record GroupSettings(
     public static final int HIGHEST_PRIORITY = 1_000;
 
     static final int MAX_NAME_LENGTH = 128;
+    private static final int MAX_GROUPS = 1_000;
 
     private static final Duration MIN_WINDOW = Duration.ofMillis(10);
     private static final Duration MAX_WINDOW = Duration.ofMinutes(1);
@@ -98,6 +99,14 @@ public record GroupSettings(
 
     public GroupSettings withStopWithin(Duration value) {
         return new GroupSettings(priority, mayLead, preference, window, lease, value);
+    }
+
+    static void requireRoomFor(String group, int groupCount) {
+        if (groupCount >= MAX_GROUPS) {
+            throw new IllegalArgumentException(
+                    "The group \"" + group + "\" cannot be added: an instance must have at most " + MAX_GROUPS
+                            + " groups. Let more work share a group.");
+        }
     }
 
     private static void requireBetween(String name, Duration value, Duration min, Duration max) {

@@ -15,10 +15,20 @@ import org.jspecify.annotations.Nullable;
  * coordinator.callAsLeader("expiry", leadership -> orders.expire(leadership.term()));
  * }</pre>
  *
- * <p>Thread-safe. Every method that takes a group name throws {@link IllegalArgumentException} if this instance has no
- * such group.
+ * <p>Thread-safe. Except for {@link #join}, every method that takes a group name throws
+ * {@link IllegalArgumentException} if this instance has no such group.
  */
 public interface InstanceCoordinator extends AutoCloseable {
+
+    /**
+     * Makes this instance a member of a group, before or after the start. Does not wait for the election. A configured
+     * group keeps its settings, and any other gets {@link GroupSettings#defaults()}. Idempotent.
+     *
+     * @throws IllegalArgumentException if the name is invalid, or this instance already has 1,000 groups
+     */
+    default void join(String group) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not delegate join to its coordinator.");
+    }
 
     /**
      * {@return whether this instance leads the group} The check uses only the local clocks and does not contact other

@@ -30,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,8 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
     private final LeadershipListeners listeners;
     private final SortedMap<String, GroupMember> groups = new ConcurrentSkipListMap<>();
     private final BiFunction<String, GroupSettings, GroupMember> memberFactory;
+    private volatile Consumer<String> beforeJoin = group -> {};
+    private volatile Consumer<String> afterJoin = group -> {};
 
     // Accessed only within a step of the state machine
     private boolean isStarted;
@@ -83,8 +86,7 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
         if (member == null) {
             throw new IllegalArgumentException("This instance does not belong to a group named \"" + group + "\""
                     + (groups.isEmpty() ? "" : "; its groups are " + groups.keySet())
-                    + ". Add the group, for example with coordination.election.groups." + group
-                    + ".priority=0, or correct the name.");
+                    + ". Call InstanceCoordinator.join first, or correct the name.");
         }
         return member;
     }
@@ -212,12 +214,28 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
     }
 
     @Override
-    public boolean join(String group) {
+    public void aroundJoin(Consumer<String> before, Consumer<String> after) {
+        beforeJoin = before;
+        afterJoin = after;
+    }
+
+    @Override
+    public void join(String group) {
+        if (!groups.containsKey(GroupSettings.requireName(group))) {
+            beforeJoin.accept(group);
+            if (add(group)) {
+                afterJoin.accept(group);
+            }
+        }
+    }
+
+    private boolean add(String group) {
         List<Member> members = channel == null ? List.of() : channel.members();
         return stepper.take(now -> {
             if (isClosed || groups.containsKey(group)) {
                 return false;
             }
+            GroupSettings.requireRoomFor(group, groups.size());
             GroupMember member = memberFactory.apply(group, GroupSettings.defaults());
             groups.put(group, member);
             if (isStarted) {

@@ -345,6 +345,15 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
         }
     }
 
+    /** Returns how much of the hold remained. Does nothing while the lease is in use. */
+    Duration endMinimumHold() {
+        if (!grant.hasEnded()) {
+            return Duration.ZERO;
+        }
+        closeAndEndMinimumHold();
+        return Duration.ofNanos(Math.max(0, grant.minimumHoldEnd() - manager.time.nanos()));
+    }
+
     @Override
     public boolean closeAndWait() {
         CompletableFuture<Boolean> confirmation = closeAndGetConfirmation();

@@ -23,11 +23,13 @@ public class LockNotAcquiredException extends CoordinationException {
 
     private final transient Resource resource;
     private final Reason reason;
+    private final boolean isIntended;
 
     LockNotAcquiredException(Resource resource, Refusal refusal, Duration waited) {
         super(LogText.of(refusal.toMessage(resource, waited)), refusal.cause());
         this.resource = resource;
         this.reason = refusal.reason();
+        this.isIntended = reason == Reason.BUSY && refusal.isSingleAttempt();
     }
 
     /** @hidden */
@@ -36,6 +38,7 @@ public class LockNotAcquiredException extends CoordinationException {
         super(message, cause);
         this.resource = original.resource;
         this.reason = original.reason;
+        this.isIntended = original.isIntended;
     }
 
     public Resource resource() {
@@ -44,5 +47,15 @@ public class LockNotAcquiredException extends CoordinationException {
 
     public Reason reason() {
         return reason;
+    }
+
+    /**
+     * {@return whether the lock was busy, and the call was configured not to wait}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isIntended() {
+        return isIntended;
     }
 }

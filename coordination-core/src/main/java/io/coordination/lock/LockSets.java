@@ -1,8 +1,11 @@
 package io.coordination.lock;
 
 import io.coordination.Internal;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Acquires the locks of annotated methods and operations. A single plain lock goes through {@code acquire} or
@@ -12,6 +15,9 @@ import java.util.concurrent.CompletableFuture;
  */
 @Internal
 public final class LockSets {
+
+    /** A request may reach the store before the release that ends a hold, and must then wait for that release. */
+    private static final Duration RELEASE_WAIT = Duration.ofSeconds(2);
 
     private LockSets() {}
 
@@ -36,5 +42,29 @@ public final class LockSets {
     public static void closeAndEndMinimumHold(Lease lease) {
         LeaseHandle.forEach(lease, LeaseHandle::closeAndEndMinimumHold);
         lease.close();
+    }
+
+    /**
+     * Ends minimum holds of a released lease, so that its holder can acquire the same locks again.
+     *
+     * @return the locks, each with what remained of its hold
+     */
+    public static LockSet takeOverMinimumHolds(Lease released, LockSet locks, Predicate<Resource> filter) {
+        Map<Resource, Duration> remainders = new HashMap<>();
+        released.byResource().forEach((resource, lease) -> {
+            Duration remaining = filter.test(resource) ? endMinimumHold(lease) : Duration.ZERO;
+            if (!remaining.isZero()) {
+                remainders.put(resource, remaining);
+            }
+        });
+        return remainders.isEmpty()
+                ? locks
+                : locks.mapOptions((resource, options) -> options.withWaitAtMost(RELEASE_WAIT)
+                        .withMinimumHold(remainders.getOrDefault(resource, options.minimumHold())));
+    }
+
+    /** Ends the minimum hold of a released lease on one resource, and returns how much of it remained. */
+    public static Duration endMinimumHold(Lease released) {
+        return released instanceof LeaseHandle handle ? handle.endMinimumHold() : Duration.ZERO;
     }
 }

@@ -11,11 +11,21 @@ record Refusal(
         @Nullable String holder,
         @Nullable Throwable cause,
         @Nullable String bottleneck,
-        @Nullable Deadlock deadlock)
+        @Nullable Deadlock deadlock,
+        boolean isSingleAttempt)
         implements WaitOutcome {
 
     static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null, null);
     static final Refusal FULL = new Refusal(Reason.FULL, null, null, null, null);
+
+    Refusal(
+            Reason reason,
+            @Nullable String holder,
+            @Nullable Throwable cause,
+            @Nullable String bottleneck,
+            @Nullable Deadlock deadlock) {
+        this(reason, holder, cause, bottleneck, deadlock, false);
+    }
 
     static Refusal busy(@Nullable String holder) {
         return new Refusal(Reason.BUSY, holder, null, null, null);
@@ -31,7 +41,11 @@ record Refusal(
 
     /** @param value see {@link LeaseStore#bottleneck} */
     Refusal withBottleneck(@Nullable String value) {
-        return new Refusal(reason, holder, cause, value, deadlock);
+        return new Refusal(reason, holder, cause, value, deadlock, isSingleAttempt);
+    }
+
+    Refusal withSingleAttempt(boolean value) {
+        return new Refusal(reason, holder, cause, bottleneck, deadlock, value);
     }
 
     String toMessage(Resource resource, Duration waited) {
@@ -52,7 +66,9 @@ record Refusal(
             case BUSY ->
                 notAcquired + " within " + waited.toMillis() + " ms: "
                         + (holder == null ? "others held it." : "held by " + holder + ".")
-                        + " Raise wait-at-most, shorten the work done under the lock, or handle this exception.";
+                        + (isSingleAttempt
+                                ? " The call is configured not to wait."
+                                : " Raise wait-at-most, shorten the work done under the lock, or handle this exception.");
             case STORE_UNAVAILABLE ->
                 notAcquired + " within " + waited.toMillis() + " ms: the store did not answer (" + cause
                         + "). Nothing is held. Retry; if it keeps failing, check the store.";

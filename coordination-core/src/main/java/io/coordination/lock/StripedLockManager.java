@@ -379,7 +379,8 @@ final class StripedLockManager implements DistributedLockManager {
         if (outcome instanceof Refusal refusal) {
             Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.startedAt.nanos()));
             throw refusal.deadlock() == null
-                    ? new LockNotAcquiredException(waiter.resource, refusal, waited)
+                    ? new LockNotAcquiredException(
+                            waiter.resource, refusal.withSingleAttempt(waiter.isSingleAttempt()), waited)
                     : new LockDeadlockException(waiter.resource, refusal, waited);
         }
         return new LeaseHandle((Grant) outcome, handleContext);

@@ -14,12 +14,12 @@ final class StateLog implements StateObserver {
             return;
         }
         log.debug(
-                "{}: {} from {} to {} on {}, version {}, in {}{}",
+                "{}: {} from {}{}{}, version {}, in {}{}",
                 manager.name(),
                 transition.status(),
                 transition.from(),
-                transition.to(),
-                transition.event(),
+                transition.to() == null ? "" : " to " + transition.to(),
+                transition.event() == null ? "" : " on " + transition.event(),
                 transition.version(),
                 transition.took(),
                 transition.cause() == null ? "" : ", caused by " + transition.cause());

@@ -71,7 +71,7 @@ public @interface WithLock {
     /**
      * {@return a SpEL expression over the arguments that identifies the resource to lock, such as {@code #order.id}}
      * Leave it empty if the name refers to a single resource. A collection or an array locks each of its elements. A
-     * key must not be null or blank, and a call must have at least one lock.
+     * key must not be null or blank. If there are no elements, the method runs without this lock.
      */
     String key() default "";
 

@@ -92,7 +92,10 @@ public final class DirectLinks implements DirectTransport {
         addresses = resolveHosts(uri, transport.settings.address()).stream()
                 .map(host -> address(transport, host, port))
                 .toList();
-        log.info("Other instances discover this instance through the store and link at {}", addresses);
+        // The scheme ws would mislead, because these links run TLS within the WebSocket
+        log.info(
+                "Other instances discover this instance through the store, and open encrypted links to {}",
+                addresses.stream().map(URI::getAuthority).toList());
     }
 
     private static URI address(StompTransport transport, String host, int port) {

@@ -13,7 +13,7 @@ import javax.tools.SimpleJavaFileObject;
 final class ExampleClass extends SimpleJavaFileObject {
 
     private static final String IMPORTS = """
-            import com.fasterxml.jackson.annotation.JsonIgnore;
+            import com.fasterxml.jackson.annotation.*;
             import io.coordination.*;
             import io.coordination.annotation.*;
             import io.coordination.causal.*;

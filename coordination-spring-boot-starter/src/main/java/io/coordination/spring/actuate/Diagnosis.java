@@ -14,6 +14,7 @@ import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerState;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.properties.ConfigurationAdvice;
 import io.coordination.spring.permits.PermitLimits;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,7 @@ public record Diagnosis(
         @Nullable InstanceCoordinator coordinator,
         @Nullable PermitLimits permits,
         @Nullable FenceWaits fenceWaits,
+        @Nullable ConfigurationAdvice configuration,
         Duration leaderTimeout,
         Supplier<List<Finding>> workProblems) {
 
@@ -56,7 +58,19 @@ public record Diagnosis(
             @Nullable InstanceCoordinator coordinator,
             @Nullable PermitLimits permits,
             Duration leaderTimeout) {
-        this(node, locks, store, peers, operations, messages, coordinator, permits, null, leaderTimeout, List::of);
+        this(
+                node,
+                locks,
+                store,
+                peers,
+                operations,
+                messages,
+                coordinator,
+                permits,
+                null,
+                null,
+                leaderTimeout,
+                List::of);
     }
 
     private static final Resource PROBE = Resource.named("coordination-health");
@@ -112,6 +126,7 @@ public record Diagnosis(
                 used.find(InstanceCoordinator.class),
                 used.find(PermitLimits.class),
                 used.find(FenceWaits.class),
+                beans.getBeanProvider(ConfigurationAdvice.class).getIfUnique(),
                 leaderTimeout,
                 List::of);
     }
@@ -127,6 +142,7 @@ public record Diagnosis(
                 coordinator,
                 permits,
                 fenceWaits,
+                configuration,
                 leaderTimeout,
                 value);
     }
@@ -150,6 +166,7 @@ public record Diagnosis(
         return Stream.of(
                         unavailableStore(),
                         votingProblems(),
+                        ignoredStore(),
                         leasesAtRisk(totals.atRisk()),
                         blockedFences(),
                         blockedOperations(),
@@ -205,6 +222,16 @@ public record Diagnosis(
                         Status.DOWN,
                         peers.describeMissingQuorum(),
                         "Start the missing voters, or repair the network to them."));
+    }
+
+    private Stream<Finding> ignoredStore() {
+        return configuration == null || !configuration.ignoresSharedStore()
+                ? Stream.empty()
+                : Stream.of(new Finding(
+                        "local locks",
+                        Status.UP,
+                        ConfigurationAdvice.LOCAL_LOCKS,
+                        ConfigurationAdvice.LOCAL_LOCKS_REMEDY));
     }
 
     private Stream<Finding> leasesAtRisk(int count) {

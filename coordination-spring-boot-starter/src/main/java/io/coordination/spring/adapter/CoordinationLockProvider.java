@@ -4,6 +4,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSets;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.job.LockOnlyWarning;
 import io.coordination.spring.job.ScheduledCall;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -74,7 +76,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         ScheduledCalls calls = scheduledCalls;
         ScheduledCall call = calls == null ? null : calls.enter(configuration.getName());
         if (call != null) {
-            return ShedLockTick.lock(call, configuration, () -> acquire(configuration));
+            return ShedLockTick.lock(call, configuration, () -> acquireForAttempt(call, configuration));
         }
         lockOnlyWarning.check(
                 configuration.getName(),
@@ -86,6 +88,30 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     /** Makes scheduled methods claim their tick (the scheduled execution time) before they acquire a lock. */
     void enableTickClaims(ScheduledCalls calls) {
         scheduledCalls = calls;
+    }
+
+    /** A retry takes over the minimum hold of the earlier attempt. It is never skipped, as that would look like a success. */
+    private Optional<SimpleLock> acquireForAttempt(ScheduledCall call, LockConfiguration configuration) {
+
+        Lease earlier = call.lastLease();
+        Optional<SimpleLock> lock = acquire(earlier == null ? configuration : takeOverHold(earlier, configuration));
+        if (lock.isPresent()) {
+            call.rememberLease(((HeldLock) lock.get()).lease);
+        } else if (earlier != null) {
+            throw new IllegalStateException(
+                    "The job \"" + configuration.getName() + "\" has failed, and its retry found the lock busy."
+                            + " To keep the lock between attempts, retry within the method.");
+        }
+        return lock;
+    }
+
+    private static LockConfiguration takeOverHold(Lease earlier, LockConfiguration configuration) {
+        Duration remaining = LockSets.endMinimumHold(earlier);
+        earlier.closeAndWait();
+        return remaining.isZero() || remaining.compareTo(configuration.getLockAtLeastFor()) > 0
+                ? configuration
+                : new LockConfiguration(
+                        ClockProvider.now(), configuration.getName(), configuration.getLockAtMostFor(), remaining);
     }
 
     private Optional<SimpleLock> acquire(LockConfiguration configuration) {

@@ -46,7 +46,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -134,12 +133,6 @@ public final class CoordinationAutoConfiguration {
                                     : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.")
                             + mixedVersions());
         }
-        if (properties.store() == null) {
-            log.warn("Coordination is limited to this JVM: other instances of the application do not see its"
-                    + " locks. If there are several, set coordination.store=jdbc or redis, or list them in"
-                    + " coordination.peers.members. If there is only one, set coordination.store=local to"
-                    + " suppress this warning.");
-        }
         return new LocalLeaseStore(time);
     }
 
@@ -151,10 +144,9 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    SmartInitializingSingleton coordinationConfigurationAdvice(
-            Environment environment, CoordinationProperties properties) {
-        return new ConfigurationAdvice(
-                environment, properties.operations().shutdown().timeout());
+    ConfigurationAdvice coordinationConfigurationAdvice(
+            Environment environment, CoordinationProperties properties, ListableBeanFactory beans) {
+        return new ConfigurationAdvice(environment, properties, beans);
     }
 
     @Bean

@@ -78,12 +78,14 @@ public final class CoordinationElectionAutoConfiguration {
             ObjectProvider<InstanceCoordinator> coordinators,
             ObjectProvider<LeadershipListener> listeners,
             ApplicationEventPublisher publisher,
-            LinkRuntime links) {
+            LinkRuntime links,
+            ConfigurableListableBeanFactory beans) {
         return new ElectionRuntime(
                 properties.election().groups().keySet(),
                 SingletonSupplier.of(coordinators::getObject)::obtain,
                 listeners,
                 publisher,
-                links.gate);
+                links.gate,
+                beans);
     }
 }

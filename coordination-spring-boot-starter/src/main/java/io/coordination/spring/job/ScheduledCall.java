@@ -7,6 +7,7 @@ import io.coordination.job.JobCallResult;
 import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobTick;
+import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
@@ -51,6 +52,7 @@ public final class ScheduledCall {
     private boolean claimAttempted;
     private boolean isWorkDone;
     private @Nullable JobTick tick;
+    private @Nullable Lease lastLease;
     private @Nullable JobCallResult skipReason;
     private JobCallResult result = NotRun.NOT_REACHED;
 
@@ -146,6 +148,20 @@ public final class ScheduledCall {
     /** {@return whether the store has confirmed the claim} */
     public boolean isClaimed() {
         return firing.isClaimed();
+    }
+
+    /** Keeps the lease of this attempt for a retry. The ShedLock adapter has no invocation in which to keep it. */
+    public void rememberLease(Lease lease) {
+        synchronized (this) {
+            lastLease = lease;
+        }
+    }
+
+    /** {@return the lease that an earlier attempt has remembered, or null} */
+    public @Nullable Lease lastLease() {
+        synchronized (this) {
+            return lastLease;
+        }
     }
 
     /** Records that the method does not run in this attempt because its lock was not acquired. */

@@ -80,9 +80,10 @@ internal class CoroutineAdvice(
             return CoroutineOperation(it, call, context).run(work)
         }
         val lock = method.lock() ?: return work(context)
+        val locks = lock.beginAttempt(call) ?: return work(context)
         val lease =
             try {
-                CoroutineLease.acquire(lock.lockManager().get(), lock.resolveLocks(call), context)
+                CoroutineLease.acquire(lock.lockManager().get(), locks, context)
             } catch (notAcquired: LockNotAcquiredException) {
                 if (lock.shouldSkip(notAcquired, call)) {
                     return lock.returnType().skippedResult()
@@ -90,6 +91,13 @@ internal class CoroutineAdvice(
                 lock.proceedOrThrow(notAcquired)
                 return work(context)
             }
-        return lease.hold { leaseContext -> work(leaseContext).also { ScheduledCall.of(call)?.markWorkDone() } }
+        try {
+            return lease.hold { leaseContext -> work(leaseContext).also { ScheduledCall.of(call)?.markWorkDone() } }
+        } catch (failure: Throwable) {
+            if (failure !is CancellationException) {
+                lock.onAttemptFailed(call, lease.lease, failure)
+            }
+            throw failure
+        }
     }
 }

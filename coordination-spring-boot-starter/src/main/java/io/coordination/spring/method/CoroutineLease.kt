@@ -23,7 +23,7 @@ import reactor.util.context.Context
 internal class CoroutineLease
 private constructor(
     private val pending: SubscriptionLease,
-    private val lease: Lease,
+    val lease: Lease,
     private val lockSet: LockSet,
     private val context: Context,
 ) {

@@ -123,7 +123,8 @@ record LockReader(
                 inspectedThread == null ? new StackTraceElement[0] : inspectedThread.getStackTrace();
         return new Caller(
                 node,
-                acquisition.holder().thread(),
+                // The thread that made an asynchronous request has gone on to other work
+                thread == null ? "asynchronous" : acquisition.holder().thread(),
                 thread == null ? 0 : thread.getId(),
                 acquisition.age().toMillis(),
                 PageText.applicationMethod(frames),

@@ -149,7 +149,10 @@ record SnapshotReader(
                         node,
                         operation.name(),
                         "",
-                        operation.outcome(),
+                        // Only a repeated call succeeds without running its body
+                        operation.outcome().equals("succeeded") && operation.attempts() == 0
+                                ? "repeated"
+                                : operation.outcome(),
                         operation.waited().plus(operation.ran()).toMillis(),
                         null,
                         settings.display(operation.id()),

@@ -66,6 +66,9 @@ class JobAdviceTests {
 
         @AliasFor(annotation = SchedulerLock.class, attribute = "name")
         String value();
+
+        @AliasFor(annotation = SchedulerLock.class)
+        String minimumHold() default "";
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -131,14 +134,14 @@ class JobAdviceTests {
             throw new IllegalStateException();
         }
 
-        @Daily("retried")
+        @Daily(value = "retried", minimumHold = "1h")
         @Retryable(delay = 1)
         public void retried() {
             failOnFirstCall(recorder.record("retried"));
         }
 
         @Async
-        @Daily("asyncRetried")
+        @Daily(value = "asyncRetried", minimumHold = "1h")
         @Retryable(delay = 1)
         public void asyncRetried() {
             failOnFirstCall(recorder.record("asyncRetried"));
@@ -212,7 +215,7 @@ class JobAdviceTests {
             return failOnRelease("monoOperation");
         }
 
-        @Daily("retriedMono")
+        @Daily(value = "retriedMono", minimumHold = "1h")
         @Retryable(delay = 1)
         public Mono<Integer> retriedMono() {
             return record("retriedMono").doOnNext(JobAdviceTests::failOnFirstCall);

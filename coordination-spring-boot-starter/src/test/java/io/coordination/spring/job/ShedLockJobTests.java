@@ -22,6 +22,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -165,5 +167,32 @@ class ShedLockJobTests {
         runs.awaitRuns("called", 2);
         assertThat(runs.runsOf("locked")).isNotEmpty();
         assertThat(output).contains("takes the lock \"checked\", but is not a job");
+    }
+
+    @EnableResilientMethods
+    static class Retries {}
+
+    static class RetriedJob extends RecordingBean {
+        @Retryable(delay = 1)
+        @Scheduled(fixedRateString = "1d")
+        @SchedulerLock(name = "retried", lockAtLeastFor = "1h", lockAtMostFor = "2h")
+        @LockProviderToUse("ours")
+        public void run() {
+            if (recorder.record("retried") < 3) {
+                throw new IllegalStateException();
+            }
+        }
+    }
+
+    @Test
+    void retryTakesOverTheMinimumHold() {
+        JobInstance instance =
+                instances.start("LOCAL", List.of(TwoProvidersConfiguration.class, Retries.class, RetriedJob.class));
+        assertThat(instance.awaitHistory("retried", 1))
+                .extracting(JobRun::outcome)
+                .containsExactly(JobRun.Outcome.SUCCEEDED);
+
+        instance.bean(RetriedJob.class).run();
+        assertThat(runs.runsOf("retried")).hasSize(3);
     }
 }

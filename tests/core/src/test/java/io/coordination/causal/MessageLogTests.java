@@ -32,6 +32,7 @@ class MessageLogTests {
 
         assertThat(appender.list)
                 .filteredOn(line -> line.getFormattedMessage().contains("leaving/1"))
+                .allMatch(line -> line.getFormattedMessage().contains("has not handled") == level.equals("WARN"))
                 .extracting(ILoggingEvent::getLevel)
                 .containsExactly(Level.valueOf(level));
     }

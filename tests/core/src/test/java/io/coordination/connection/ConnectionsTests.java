@@ -139,4 +139,19 @@ class ConnectionsTests {
         assertThat(PublishedConnections.TOPIC).isEqualTo("coordination.connections");
         assertThatIllegalArgumentException().isThrownBy(() -> Report.parse("1 2 CONNECTED 99 short"));
     }
+
+    @Test
+    void onlyReopeningAnOpenOrClosedConnectionIsRefused() throws InterruptedException {
+        for (ConnectionState from : ConnectionState.values()) {
+            for (ConnectionState to : ConnectionState.values()) {
+                AtomicStateManager<ConnectionState, Void> feed =
+                        managers.start(ConnectionState.definition("feed"), from + " to " + to);
+                feed.transitionTo(from).orThrow();
+                boolean isOpen = from == ConnectionState.CONNECTING || from == ConnectionState.CONNECTED;
+                boolean isRefused = from == ConnectionState.CLOSED || (isOpen && to == ConnectionState.CONNECTING);
+
+                assertThat(feed.transitionTo(to).isDone()).as(feed.name()).isEqualTo(!isRefused);
+            }
+        }
+    }
 }

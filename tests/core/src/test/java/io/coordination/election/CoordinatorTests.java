@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -283,5 +284,14 @@ class CoordinatorTests {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GroupSettings.defaults().withPriority(1_001))
                 .withMessage("priority must be from -1000 to 1000, but was 1001.");
+    }
+
+    @Test
+    void joinRefusesMoreThanAThousandGroups() {
+        IntStream.range(1, 1_000).forEach(number -> coordinator.join("tenant-" + number));
+        coordinator.join(GROUP);
+
+        assertThatThrownBy(() -> coordinator.join("one-more")).hasMessageContaining("at most 1000 groups");
+        assertThat(coordinator.groups()).hasSize(1_000);
     }
 }

@@ -10,6 +10,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -97,6 +98,12 @@ public record ListenerTransaction(
                     }))));
         } catch (CheckedFailure checked) {
             throw checked.failure;
+        } catch (UnexpectedRollbackException rolledBack) {
+            throw new UnexpectedRollbackException(
+                    "The listener's transaction was marked as rollback-only, so its message counts as not handled."
+                            + " That happens when the listener catches the exception of a @Transactional method. If the"
+                            + " exception is an expected result, name it in noRollbackFor of that method.",
+                    rolledBack);
         }
     }
 

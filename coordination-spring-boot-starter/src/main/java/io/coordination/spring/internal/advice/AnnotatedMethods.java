@@ -176,8 +176,7 @@ public final class AnnotatedMethods implements JobFinder {
                     lock.key() != null && !lock.options().minimumHold().isZero();
             if (lock.isSchedulerLock() && lock.options().permits() == 1 && !holdsEachKey) {
                 return invocation -> {
-                    lockOnlyWarning.check(
-                            lock.name(), "Add @Scheduled to the method, or schedule it with JobScheduler.");
+                    lockOnlyWarning.check(lock, invocation.getMethod(), beans);
                     return call.run(invocation);
                 };
             }
@@ -245,7 +244,12 @@ public final class AnnotatedMethods implements JobFinder {
         var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LockedMethod lock = lockAnnotations.isEmpty()
                 ? null
-                : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks);
+                : LockedMethod.read(
+                        lockAnnotations,
+                        lockAttributes,
+                        configuredLocks,
+                        locks,
+                        () -> fencing.get().onNothingToLock());
         JobMethod job = lock == null ? null : JobMethod.read(lock, lockAttributes, scheduledCalls);
         if (job != null) {
             jobFound = true;

@@ -2,14 +2,12 @@ package io.coordination.spring.internal.advice;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.LeaderOnly;
-import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.annotation.MethodNames;
-import io.coordination.spring.internal.annotation.Signatures;
 import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.lifecycle.StarterBeans;
 import io.coordination.spring.internal.link.LinkRuntime;
@@ -163,10 +161,11 @@ public final class AnnotationValidator {
                 for (DeclaredLock lock : annotated.declaredLocks()) {
                     lockNames.add(lock.name());
                     permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);
-                    warnIfKeyMissing(lock, method, location);
                 }
                 if (methodProblems.isEmpty()) {
                     intercepted.put(method, annotated.summarize(method, type));
+                    new KeyWarnings(method, location).check(annotated);
+                    DeferredWork.warn(method, type, location);
                 }
                 InactiveAnnotations.warnIfNotScheduled(bean, method, location, beans);
                 annotatedMethods.validateFencing(annotated, method, type, methodProblems);
@@ -190,26 +189,9 @@ public final class AnnotationValidator {
             }
             methodProblems.forEach(problem -> problems.add(location + ": " + problem));
         }
+        listeners.warnAboutSeparateOrders(bean);
         if (!intercepted.isEmpty() && inspectedTypes.add(type)) {
             SelfInvocations.warn(type, intercepted);
-        }
-    }
-
-    /**
-     * Warns about a lock that has no key and skips calls. For example, a method that is called once per tenant would
-     * run only for the first tenant.
-     */
-    private static void warnIfKeyMissing(DeclaredLock lock, Method method, String location) {
-        if (lock.key() == null
-                && Signatures.parameterCount(method) > 0
-                && lock.whenBusy() == WhenBusy.SKIP
-                && !lock.options().minimumHold().isZero()) {
-            log.warn(
-                    "{}: calls with any arguments share the lock \"{}\", so each call during its"
-                            + " minimum hold is skipped. To lock each argument separately, add a key to the"
-                            + " annotation, such as key = \"#p0\".",
-                    location,
-                    lock.name());
         }
     }
 

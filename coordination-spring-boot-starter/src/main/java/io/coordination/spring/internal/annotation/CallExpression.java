@@ -72,8 +72,7 @@ public record CallExpression(
                     ? null
                     : new SpelExpressionParser(configuration).parseRaw(resolvedText);
         } catch (ParseException | IllegalStateException ex) {
-            problems.add(source + " is not a SpEL expression: " + ex.getMessage()
-                    + ". Write #argument.property, or a constant in single quotes.");
+            problems.add(source + " is not a SpEL expression: " + ex.getMessage() + ". " + source.syntaxAdvice());
             return null;
         }
     }

@@ -68,11 +68,7 @@ final class CallExpressionRules {
             violations.add("evaluates to the same value for every call: it is SpEL, not text");
         }
         unresolvedMembers.forEach(problem -> problems.add(source + " " + problem + "."));
-        for (String problem : violations) {
-            problems.add(
-                    source + " " + problem + ". Refer to an argument as #name, and put a constant in single quotes: \"'"
-                            + source.text().replace("'", "") + "'\".");
-        }
+        violations.forEach(problem -> problems.add(source + " " + problem + ". " + source.syntaxAdvice()));
     }
 
     /**

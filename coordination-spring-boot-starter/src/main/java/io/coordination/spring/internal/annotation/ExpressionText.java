@@ -19,6 +19,15 @@ public record ExpressionText(String attribute, String owner, String text, Method
         return invalidValueException(problem, "It must be a value that distinguishes calls, such as an id.");
     }
 
+    /** Proposes a constant only if the text cannot mean an argument, because all calls would share that constant. */
+    String syntaxAdvice() {
+        if (Signatures.parameterCount(method) == 0 && !text.contains("#") && !text.contains("{")) {
+            return "Put a constant in single quotes: \"'" + text.replace("'", "") + "'\".";
+        }
+        return "Refer to an argument as #name or #name.property, and put only fixed text in single quotes, as in "
+                + (attribute.equals(CONDITION) ? "\"#type == 'order'\"." : "\"'order-' + #id\".");
+    }
+
     IllegalArgumentException nullValueException() {
         return owner.startsWith("lock ")
                 ? invalidValueException(
@@ -26,12 +35,6 @@ public record ExpressionText(String attribute, String owner, String text, Method
                         "It must be a value that distinguishes calls, such as an id. If such a call needs no lock, add condition = \""
                                 + text + " != null\".")
                 : invalidValueException("is null");
-    }
-
-    public IllegalArgumentException emptyCollectionException() {
-        return invalidValueException(
-                "has no elements",
-                "A call must have at least one lock. Skip the call if there is nothing to lock, or add a condition.");
     }
 
     IllegalArgumentException invalidValueException(String problem, String remedy) {

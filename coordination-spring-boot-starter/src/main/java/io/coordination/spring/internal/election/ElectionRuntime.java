@@ -6,21 +6,25 @@ import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.LeadershipListener;
 import io.coordination.election.internal.LeaderCalls;
+import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.settings.VariableNames;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** Joins the groups of annotated methods, and takes part in elections while the links are open. Thread-safe. */
+/** Starts what a joined group needs, and takes part in elections while the links are open. Thread-safe. */
 public final class ElectionRuntime implements FeatureRuntime {
 
     private final Set<String> configuredGroups;
@@ -28,9 +32,11 @@ public final class ElectionRuntime implements FeatureRuntime {
     private final ObjectProvider<LeadershipListener> listeners;
     private final ApplicationEventPublisher publisher;
     private final StartGate links;
+    private final BeanFactory beans;
     private final Set<String> groupsWithEvents = ConcurrentHashMap.newKeySet();
     private volatile Consumer<String> joinListener = group -> {};
     private volatile boolean hasStarted;
+    private volatile @Nullable CoordinationLifecycle lifecycle;
 
     /** The coordinator behind any proxy, or null if the application defines its own. */
     private volatile @Nullable LeaderCalls built;
@@ -40,29 +46,51 @@ public final class ElectionRuntime implements FeatureRuntime {
             Supplier<InstanceCoordinator> coordinator,
             ObjectProvider<LeadershipListener> listeners,
             ApplicationEventPublisher publisher,
-            StartGate links) {
+            StartGate links,
+            BeanFactory beans) {
         this.configuredGroups = configuredGroups;
         this.coordinator = coordinator;
         this.listeners = listeners;
         this.publisher = publisher;
         this.links = links;
+        this.beans = beans;
     }
 
     public InstanceCoordinator build(CoordinatorBuilder builder, Stream<String> annotatedGroups) {
         annotatedGroups.filter(this::mayAdd).forEach(group -> builder.group(group, GroupSettings.defaults()));
         InstanceCoordinator created = builder.build();
-        built = (LeaderCalls) created;
+        LeaderCalls own = (LeaderCalls) created;
+        own.aroundJoin(this::requireJoinable, this::onJoined);
+        built = own;
         return created;
     }
 
+    /** Joins the group of an annotated method. */
     void join(String group) {
-        InstanceCoordinator bean = coordinator.get();
+        InstanceCoordinator unused = coordinator.get();
         LeaderCalls own = built;
-        if (own != null && mayAdd(group) && own.join(group)) {
-            joinListener.accept(group);
-            if (hasStarted) {
-                publishEvents(bean.status(group));
-            }
+        if (own != null && mayAdd(group)) {
+            own.join(group);
+        }
+        links.open();
+    }
+
+    private void requireJoinable(String group) {
+        if (MissingStore.isIn(beans)) {
+            throw MissingStore.failure("The election group \"" + group + "\"");
+        }
+        if (!mayAdd(group)) {
+            throw new IllegalArgumentException("The group \"" + group
+                    + "\" must not contain a placeholder, or be another spelling of one of the configured groups "
+                    + configuredGroups + ". Correct the name.");
+        }
+    }
+
+    private void onJoined(String group) {
+        joinListener.accept(group);
+        if (hasStarted) {
+            publishEvents(coordinator.get().status(group));
+            Objects.requireNonNull(lifecycle).updateKeepAlive();
         }
         links.open();
     }
@@ -87,7 +115,7 @@ public final class ElectionRuntime implements FeatureRuntime {
 
     @Override
     public void register(Lifecycles lifecycles) {
-        lifecycles
+        lifecycle = lifecycles
                 .add("Election", Phases.ELECTION)
                 .behind(links)
                 .onFirstStart(this::addListeners)

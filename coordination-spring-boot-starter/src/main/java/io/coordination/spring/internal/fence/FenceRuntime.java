@@ -283,4 +283,12 @@ public final class FenceRuntime
             return () -> next.set(Use.FROM_CODE);
         };
     }
+
+    @Override
+    public void onNothingToLock() {
+        ThreadTransaction callers = ThreadTransaction.open();
+        if (callers != null) {
+            nextUse(callers).set(Use.FROM_CODE);
+        }
+    }
 }

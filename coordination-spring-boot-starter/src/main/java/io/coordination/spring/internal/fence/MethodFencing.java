@@ -41,4 +41,7 @@ public interface MethodFencing {
     default @Nullable Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
         return null;
     }
+
+    /** Notes that the current call takes no lock, so that the next lock on this thread comes from code. */
+    default void onNothingToLock() {}
 }

@@ -21,7 +21,10 @@ public record BlockingCall(LockedMethod method, RunningTransaction transaction) 
 
     @Override
     public @Nullable Object run(MethodInvocation invocation) throws Throwable {
-        LockSet requestedLocks = method.resolveLocks(invocation);
+        LockSet requestedLocks = method.beginAttempt(invocation);
+        if (requestedLocks == null) {
+            return invocation.proceed();
+        }
         Lease lease;
         try {
             lease = LockSets.acquire(method.lockManager().get(), requestedLocks);
@@ -34,9 +37,14 @@ public record BlockingCall(LockedMethod method, RunningTransaction transaction) 
             method.proceedOrThrow(notAcquired);
             return invocation.proceed();
         }
-        return method.returnType().isStage()
-                ? runUntilCompleted(invocation, lease)
-                : runUntilReturned(invocation, lease);
+        try {
+            return method.returnType().isStage()
+                    ? runUntilCompleted(invocation, lease)
+                    : runUntilReturned(invocation, lease);
+        } catch (Throwable failure) {
+            method.onAttemptFailed(invocation, lease, failure);
+            throw failure;
+        }
     }
 
     @SuppressWarnings("try") // closes the frame before the lease
@@ -74,6 +82,11 @@ public record BlockingCall(LockedMethod method, RunningTransaction transaction) 
             lease.closeAndWait();
             return null;
         }
+        stage.whenComplete((value, failure) -> {
+            if (failure != null) {
+                method.onAttemptFailed(invocation, lease, failure);
+            }
+        });
         return LockedFuture.of(stage, lease, method.abortsOnLeaseLoss());
     }
 

@@ -5,13 +5,16 @@ import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
+import io.coordination.lock.LockSets;
 import io.coordination.lock.OnLost;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
+import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.annotation.ReturnType;
 import io.coordination.spring.internal.annotation.Signatures;
 import io.coordination.spring.job.ScheduledCall;
@@ -24,26 +27,60 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * A method with one or more {@code @WithLock} annotations.
  *
  * @param method the method of the target class
  * @param lockManager the lock manager, looked up at the first call
+ * @param onNothingToLock runs before a call whose keys are all empty collections
  */
 public record LockedMethod(
         Method method,
         List<DeclaredLock> declaredLocks,
         ReturnType returnType,
-        Supplier<DistributedLockManager> lockManager) {
+        Supplier<DistributedLockManager> lockManager,
+        Runnable onNothingToLock) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** Returns the locks for a call. If two annotations name the same resource, the options of the first one apply. */
-    public LockSet resolveLocks(MethodInvocation invocation) {
+    /**
+     * Returns the locks that an attempt of a call must acquire, or null if there is nothing to lock. A retry takes over
+     * the minimum holds of the failed attempt, if they would make it skip.
+     */
+    public @Nullable LockSet beginAttempt(MethodInvocation invocation) {
+        LockSet locks = resolveLocks(invocation);
+        if (locks == null) {
+            onNothingToLock.run();
+            return null;
+        }
+        FailedAttempt retried = FailedAttempt.beginNext(invocation, locks);
+        return retried == null || !locks.waitAtMost().isZero()
+                ? locks
+                : LockSets.takeOverMinimumHolds(
+                        retried.lease(), locks, resource -> shouldSkipWhenBusy(resource.name()));
+    }
+
+    /** Notes that the method has failed under its lease, so that a retry of this call is not skipped. */
+    public void onAttemptFailed(MethodInvocation invocation, Lease lease, Throwable failure) {
+        boolean maySkip = onStoreFailure() == OnStoreFailure.SKIP
+                || declaredLocks.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
+        // Spring subscribes to the same publisher for each tick. Only in a job does that differ from a retry.
+        boolean mayBeNextTick = returnType.isPublisher()
+                && ScheduledCall.of(invocation) == null
+                && AnnotationIndex.isPresent(method, List.of(Scheduled.class));
+        if (maySkip && !mayBeNextTick) {
+            FailedAttempt.remember(invocation, lease, failure);
+        }
+    }
+
+    /** If two annotations name the same resource, the options of the first one apply. */
+    private @Nullable LockSet resolveLocks(MethodInvocation invocation) {
         DeclaredLock first = declaredLocks.get(0);
         List<Resource> firstResources = first.resources(invocation);
         if (declaredLocks.size() == 1 && firstResources.size() == 1) {
@@ -58,7 +95,7 @@ public record LockedMethod(
             }
         }
         if (optionsByResource.isEmpty()) {
-            throw Objects.requireNonNull(first.key()).source().emptyCollectionException();
+            return null;
         }
         return LockSet.of(
                 optionsByResource.keySet(), resource -> Objects.requireNonNull(optionsByResource.get(resource)));
@@ -89,12 +126,18 @@ public record LockedMethod(
 
     /**
      * Returns whether to skip a call that failed to acquire a lock. Logs each skipped call, and notifies a job that it
-     * will not run.
+     * will not run. A retry is never skipped, because its caller would take that for a success.
      */
     public boolean shouldSkip(LockNotAcquiredException failure, MethodInvocation invocation) {
         ScheduledCall scheduled = ScheduledCall.of(invocation);
         if (scheduled != null && !shouldProceed(failure)) {
             scheduled.onLockNotAcquired(failure.reason());
+        }
+        FailedAttempt retried = FailedAttempt.find(invocation);
+        if (retried != null) {
+            failure.addSuppressed(retried.failure());
+            FailedAttempt.remember(invocation, retried.lease(), retried.failure());
+            return false;
         }
         boolean isSkipped = switch (failure.reason()) {
             case BUSY -> shouldSkipWhenBusy(failure.resource().name());
@@ -137,13 +180,14 @@ public record LockedMethod(
             List<WithLock> annotations,
             AnnotationAttributes attributes,
             ConfiguredLocks configuredLocks,
-            Supplier<DistributedLockManager> lockManager) {
+            Supplier<DistributedLockManager> lockManager,
+            Runnable onNothingToLock) {
         Method method = attributes.method();
         List<DeclaredLock> declaredLocks = annotations.stream()
                 .map(annotation -> DeclaredLock.read(annotation, attributes, configuredLocks))
                 .toList();
-        LockedMethod lockedMethod =
-                new LockedMethod(method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager);
+        LockedMethod lockedMethod = new LockedMethod(
+                method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager, onNothingToLock);
         lockedMethod.checkPolicies(attributes.problems());
         return lockedMethod;
     }

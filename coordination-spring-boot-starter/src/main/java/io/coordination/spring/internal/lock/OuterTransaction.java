@@ -5,7 +5,6 @@ import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import reactor.util.context.ContextView;
@@ -32,10 +31,10 @@ public final class OuterTransaction {
      * Waits for the transaction's earlier calls on the same resources. Completes with the leases that this call may
      * re-enter, and never fails.
      */
-    public CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> requestedLocks) {
+    public CompletableFuture<Map<Resource, Lease>> enter(LockSet requestedLocks) {
         return transactionLeases == null
                 ? CompletableFuture.completedFuture(enclosingLeases)
-                : transactionLeases.enter(requestedLocks.get(), enclosingLeases, completion);
+                : transactionLeases.enter(requestedLocks, enclosingLeases, completion);
     }
 
     /** Makes the transaction check the lease before it commits and hold the lock until it completes. */

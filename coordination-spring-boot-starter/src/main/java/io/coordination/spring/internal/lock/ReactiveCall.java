@@ -3,6 +3,7 @@ package io.coordination.spring.internal.lock;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockSet;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.annotation.ReturnType;
@@ -24,9 +25,12 @@ public record ReactiveCall(LockedMethod method) implements MethodCall {
     }
 
     private Flux<Object> values(ProxyMethodInvocation call, ContextView context) {
+        LockSet locks = method.beginAttempt(call);
+        if (locks == null) {
+            return Flux.from(Publishers.invoke(call));
+        }
         SubscriptionLease lease = new SubscriptionLease();
-        Mono<Lease> acquisition = lease.acquire(
-                        method.resolveLocks(call), method.lockManager().get(), context)
+        Mono<Lease> acquisition = lease.acquire(locks, method.lockManager().get(), context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
                         notAcquired -> method.shouldSkip(notAcquired, call) ? Mono.empty() : Mono.error(notAcquired));
@@ -47,7 +51,10 @@ public record ReactiveCall(LockedMethod method) implements MethodCall {
         }
         // Check before the release, because Reactor wraps failures during cleanup
         return body.doOnComplete(() -> LostLeases.throwIfLost(lease))
-                .doOnError(failure -> addLossAsSuppressed(lease, failure))
+                .doOnError(failure -> {
+                    addLossAsSuppressed(lease, failure);
+                    method.onAttemptFailed(call, lease, failure);
+                })
                 .doOnCancel(() -> LeaseContext.markCancelled(lockedContext))
                 .contextWrite(lockedContext);
     }

@@ -26,7 +26,7 @@ public final class SubscriptionLease {
     public Mono<Lease> acquire(LockSet requestedLocks, DistributedLockManager lockManager, ContextView context) {
         OuterTransaction outer = new OuterTransaction(context);
         transaction = outer;
-        return Mono.fromFuture(() -> outer.enter(() -> requestedLocks), true)
+        return Mono.fromFuture(() -> outer.enter(requestedLocks), true)
                 .flatMap(heldLeases -> request(requestedLocks, lockManager, heldLeases))
                 .doOnNext(outer::retain)
                 .doOnError(failure -> outer.leave());

@@ -25,6 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /** Reads the {@code @CausalListener} methods at startup, and registers them as subscribers. Not thread-safe. */
@@ -37,6 +38,7 @@ public final class ListenerMethods {
     private final ConfigurableListableBeanFactory beanFactory;
 
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
+    private final List<KeyedListener> keyedListeners = new ArrayList<>();
     private @Nullable Map<String, String> locations;
 
     public ListenerMethods(ConfigurableListableBeanFactory beanFactory) {
@@ -57,6 +59,12 @@ public final class ListenerMethods {
                     + ". Rename one of them.");
         }
         subscribers.add(subscriber);
+    }
+
+    /** Must be called after all methods of a bean have been read, and before those of the next. */
+    public void warnAboutSeparateOrders(AnnotatedBean bean) {
+        KeyedListener.warnAboutSeparateOrders(bean.name(), keyedListeners);
+        keyedListeners.clear();
     }
 
     public void register() {
@@ -114,6 +122,9 @@ public final class ListenerMethods {
         }
         if (parameters == null || problems.size() > initialProblemCount) {
             return null;
+        }
+        if (key != null) {
+            keyedListeners.add(new KeyedListener(name, topic, ResolvableType.forType(parameters.payloadType()), key));
         }
         ListenerMethod listener = new ListenerMethod(beanFactory, beanName, method, parameters);
         MessageHandler<Object> handler =

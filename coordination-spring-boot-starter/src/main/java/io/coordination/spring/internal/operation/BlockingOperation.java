@@ -36,6 +36,7 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
         } catch (InterruptedException interrupted) {
             throw call.toInterruptedException(interrupted);
         }
+        call.onEnded(result.failure());
         if (call.shouldSkip(result.failure())) {
             return method.result().skippedResult();
         }
@@ -53,15 +54,15 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
             throw call.toInterruptedException(interrupted);
         }
         CompletableFuture<@Nullable Object> result = handle.result();
-        return result.isCompletedExceptionally()
-                        && call.shouldSkip(Result.of(handle).failure())
-                ? method.result().skippedResult()
-                : result;
+        Throwable failure =
+                result.isCompletedExceptionally() ? Result.of(handle).failure() : null;
+        call.onEnded(failure);
+        return call.shouldSkip(failure) ? method.result().skippedResult() : result;
     }
 
     private OperationHandle<@Nullable Object> start(Operation<@Nullable Object> operation, OperationCall call)
             throws InterruptedException {
-        return method.executor().get().start(method.configure(operation, call.invocation(), UnaryOperator.identity()));
+        return method.executor().get().start(call.configure(operation, UnaryOperator.identity()));
     }
 
     @SuppressWarnings("unchecked")
@@ -71,6 +72,7 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
         if (stage == null) {
             throw new IllegalStateException(method.method() + " returned null instead of a stage.");
         }
+        Object unused = ((CompletionStage<?>) stage).whenComplete((value, failure) -> call.onEnded(failure));
         return (CompletionStage<@Nullable Object>) stage;
     }
 

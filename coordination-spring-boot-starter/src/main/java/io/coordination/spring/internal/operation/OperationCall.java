@@ -1,11 +1,15 @@
 package io.coordination.spring.internal.operation;
 
+import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockSet;
+import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.internal.lock.RunningTransaction;
 import io.coordination.spring.method.CallInterruptedException;
+import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -17,11 +21,27 @@ final class OperationCall {
     private final ProxyMethodInvocation invocation;
 
     private volatile boolean started;
+    private volatile @Nullable LockSet locks;
+    private volatile @Nullable Lease lease;
 
     public OperationCall(OperationMethod method, MethodInvocation invocation) {
         this.method = method;
         // Clone the invocation, because inner advice may change the arguments and the rollback needs the original ones
         this.invocation = (ProxyMethodInvocation) ((ProxyMethodInvocation) invocation).invocableClone();
+    }
+
+    /** Applies the annotations to the operation of this call. Must be called once. */
+    Operation<@Nullable Object> configure(
+            Operation<@Nullable Object> operation, UnaryOperator<Object> contextDecorator) {
+        LockedMethod lock = method.lock();
+        locks = lock == null ? null : lock.beginAttempt(invocation);
+        return method.configure(operation, invocation, locks, contextDecorator);
+    }
+
+    /** Returns null if this call has nothing to lock. */
+    @Nullable
+    LockSet locks() {
+        return locks;
     }
 
     public ProxyMethodInvocation invocation() {
@@ -34,10 +54,10 @@ final class OperationCall {
      */
     @Nullable
     Object proceed(OperationContext context, RunningTransaction transaction) throws Exception {
-        if (method.lock() != null && context.attempt() == 1) {
+        if (locks != null && context.attempt() == 1) {
             context.lease().ifPresent(transaction::adoptSecondHandle);
         }
-        started = true;
+        markStarted(context);
         // An invocation can proceed only once, and operations are retried
         invocation.setUserAttribute(OwnTransaction.CONTEXT, context);
         return MethodCall.PROCEED.call(invocation.invocableClone());
@@ -53,8 +73,18 @@ final class OperationCall {
         return started;
     }
 
-    public void markStarted() {
+    public void markStarted(OperationContext context) {
+        lease = locks == null ? null : context.lease().orElse(null);
         started = true;
+    }
+
+    /** Notes how the call has ended, for outer advice that retries it. */
+    void onEnded(@Nullable Throwable failure) {
+        LockedMethod lock = method.lock();
+        Lease used = lease;
+        if (failure != null && lock != null && used != null) {
+            lock.onAttemptFailed(invocation, used, failure);
+        }
     }
 
     /** Returns whether the call is skipped because the lock could not be acquired. */

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.operation;
 
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.lock.LockSet;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Dependency;
 import io.coordination.operation.Operation;
@@ -59,7 +60,10 @@ public record OperationMethod(
      * @param contextDecorator adds the caller's context to a publisher returned by the rollback
      */
     public <T extends @Nullable Object> Operation<T> configure(
-            Operation<T> baseOperation, ProxyMethodInvocation call, UnaryOperator<Object> contextDecorator) {
+            Operation<T> baseOperation,
+            ProxyMethodInvocation call,
+            @Nullable LockSet locks,
+            UnaryOperator<Object> contextDecorator) {
         String idValue = id == null ? null : id.text(call);
         Operation<T> operation =
                 baseOperation.withOptions(defaults -> options.get()).dependsOn(resolveDependencies(idValue, call));
@@ -69,8 +73,8 @@ public record OperationMethod(
         if (key != null) {
             operation = operation.withKey(key.text(call));
         }
-        if (lock != null) {
-            operation = operation.withLocks(lock.resolveLocks(call));
+        if (locks != null) {
+            operation = operation.withLocks(locks);
         }
         if (durable != null) {
             operation = durable.makeDurable(operation, call);

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.operation;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AsyncOperationBody;
 import io.coordination.operation.AtomicOperationExecutor;
@@ -13,7 +14,6 @@ import io.coordination.operation.internal.CommittingCall;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.lock.LeaseContext;
-import io.coordination.spring.internal.lock.LockedMethod;
 import io.coordination.spring.internal.lock.OuterTransaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -77,23 +77,22 @@ public final class SubscriptionOperation {
     public void submit(AsyncOperationBody<@Nullable Object> body) {
         try {
             Operation<@Nullable Object> baseOperation = Operation.ofAsync(method.name(), context -> {
-                call.markStarted();
+                call.markStarted(context);
                 return body.start(context);
             });
-            Operation<@Nullable Object> operation = method.configure(
-                            baseOperation, call.invocation(), this::withSubscriberContext)
-                    .withNonBlockingCaller();
+            Operation<@Nullable Object> operation =
+                    call.configure(baseOperation, this::withSubscriberContext).withNonBlockingCaller();
             AtomicOperationExecutor executor = method.executor().get();
             OperationContext outerOperation = subscriberContext
                     .<OperationContext>getOrEmpty(OperationContext.class)
                     .or(executor::current)
                     .orElse(null);
-            LockedMethod lock = method.lock();
-            if (lock == null) {
+            LockSet locks = call.locks();
+            if (locks == null) {
                 dispatch(operation, outerOperation, Map.of());
             } else {
                 CompletableFuture<Void> unused = transaction
-                        .enter(() -> lock.resolveLocks(call.invocation()))
+                        .enter(locks)
                         .thenAccept(reentrantLeases -> dispatch(operation, outerOperation, reentrantLeases));
             }
         } catch (RuntimeException failure) {
@@ -156,7 +155,7 @@ public final class SubscriptionOperation {
      */
     public Context createContext(Context context, OperationContext operation) {
         Context operationContext = context.put(OperationContext.class, operation);
-        Lease lease = method.lock() == null ? null : operation.lease().orElse(null);
+        Lease lease = call.locks() == null ? null : operation.lease().orElse(null);
         if (lease == null) {
             return operationContext;
         }
@@ -184,10 +183,10 @@ public final class SubscriptionOperation {
 
     /** Returns the held leases that cover resources of this call. */
     private List<Lease> findEnclosingLeases(Map<Resource, Lease> heldLeases) {
-        LockedMethod lock = method.lock();
-        return lock == null || heldLeases.isEmpty()
+        LockSet locks = call.locks();
+        return locks == null || heldLeases.isEmpty()
                 ? List.of()
-                : lock.resolveLocks(call.invocation()).resources().stream()
+                : locks.resources().stream()
                         .map(heldLeases::get)
                         .filter(Objects::nonNull)
                         .toList();
@@ -256,6 +255,7 @@ public final class SubscriptionOperation {
 
     private void fail(Throwable failure) {
         transaction.leave();
+        call.onEnded(failure);
         if (call.shouldSkip(failure)) {
             result.complete(null);
         } else {

@@ -36,7 +36,8 @@ public final class MissingStore implements LeaseStore {
     public static MissingStoreException failure(String use) {
         return new MissingStoreException(
                 use + " needs a store, but the application has neither a DataSource nor a RedisConnectionFactory."
-                        + " Add spring-boot-starter-jdbc or spring-boot-starter-data-redis. If there is only one instance, as in a test, set coordination.store=local.");
+                        + " Add spring-boot-starter-jdbc or spring-boot-starter-data-redis, or list the instances as voters in coordination.peers.members."
+                        + " If there is only one instance, as in a test, set coordination.store=local.");
     }
 
     /** Fails if the properties already show a use. */

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 
@@ -51,7 +52,9 @@ enum Refusal {
 
     /** Logs what the response does not show. */
     void log(Throwable failure) {
-        log.warn("A request gets the status {}: {}", status.value(), failure.toString());
+        boolean isIntended = unwrap(failure) instanceof LockNotAcquiredException lock && lock.isIntended();
+        log.atLevel(isIntended ? Level.DEBUG : Level.WARN)
+                .log("A request gets the status {}: {}", status.value(), failure.toString());
     }
 
     /** Returns null for other failures. The refused call has had no effect, but earlier work of the request may have. */

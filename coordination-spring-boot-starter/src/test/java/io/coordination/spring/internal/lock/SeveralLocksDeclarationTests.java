@@ -54,7 +54,6 @@ class SeveralLocksDeclarationTests {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
             Map<Object, String> expectedMessages = Map.of(
-                    List.of(), "has no elements for this call of",
                     Arrays.asList("a", null), "has a null element",
                     List.of("a", " "), "is blank",
                     List.of(List.of("a")), "not a single value",

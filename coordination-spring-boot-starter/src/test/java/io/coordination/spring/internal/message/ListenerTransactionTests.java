@@ -178,4 +178,34 @@ class ListenerTransactionTests {
                 .isThrownBy(() -> Shop.start(database, Access.JDBC, beans, TOPICS[0]))
                 .withMessageContainingAll(reasons);
     }
+
+    static class Accounts {
+        @Transactional
+        public void debit() {
+            throw new Declined();
+        }
+    }
+
+    static class CatchingListeners {
+        private final Accounts accounts;
+
+        CatchingListeners(Accounts accounts) {
+            this.accounts = accounts;
+        }
+
+        @CausalListener(topic = "sales", name = "debits", oncePerApplication = true)
+        public void debit(String sale) {
+            assertThatException().isThrownBy(accounts::debit);
+        }
+    }
+
+    @Test
+    void caughtExceptionOfATransactionalServiceIsExplained(CapturedOutput output) {
+        try (Shop shop = Shop.start(
+                Server.POSTGRESQL.createDatabase(), Access.JDBC, List.of(Accounts.class, CatchingListeners.class))) {
+            Object unused = shop.bean(CrossInstanceSynchronizer.class).publish("sales", "piano");
+            Shop.await(() -> output.getAll().contains("UnexpectedRollbackException"));
+            assertThat(output).contains("name it in noRollbackFor");
+        }
+    }
 }

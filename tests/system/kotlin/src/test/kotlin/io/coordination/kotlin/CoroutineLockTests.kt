@@ -29,6 +29,7 @@ import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.onEach
+import kotlinx.coroutines.flow.retry
 import kotlinx.coroutines.flow.toList
 import kotlinx.coroutines.joinAll
 import kotlinx.coroutines.launch
@@ -56,6 +57,11 @@ class CoroutineLockTests {
     @Service
     class Shop {
         suspend fun throughProxy(body: suspend () -> Any): Any = body()
+
+        @WithLock(name = "seat", key = "#seats") suspend fun sellAll(seats: List<String>): Int = seats.size
+
+        @WithLock(name = "seat", key = "#seat", waitAtMost = "0s", whenBusy = [WhenBusy.SKIP], minimumHold = "1h")
+        fun hourly(seat: String, body: () -> Any): Flow<Any> = flow { emit(body()) }
 
         @WithLock(name = "seat", key = "#seat", waitAtMost = "80s")
         suspend fun sell(seat: String, body: suspend () -> Any): Any = body()
@@ -145,6 +151,17 @@ class CoroutineLockTests {
             .joinAll()
 
         assertThat(sold()).containsExactly(200)
+    }
+
+    @Test fun functionRunsIfItsKeyHasNoElements() = test { assertThat(shop.sellAll(listOf())).isZero() }
+
+    @Test
+    fun retryTakesOverTheMinimumHold() = test {
+        var attempts = 0
+        val values = shop.hourly(seat) { check(++attempts == 3) }.retry(2)
+
+        assertThat(values.toList()).hasSize(1)
+        assertThat(values.toList()).isEmpty()
     }
 
     private fun sold() =

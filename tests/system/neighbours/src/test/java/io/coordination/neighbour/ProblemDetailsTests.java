@@ -14,12 +14,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -158,11 +161,14 @@ class ProblemDetailsTests {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVLET", "REACTIVE"})
-    void refusalBecomesAProblemDetailUnlessTheApplicationHandlesIt(WebApplicationType type) throws Exception {
+    @ExtendWith(OutputCaptureExtension.class)
+    void refusalBecomesAProblemDetailUnlessTheApplicationHandlesIt(WebApplicationType type, CapturedOutput output)
+            throws Exception {
         try (ConfigurableApplicationContext shop = start(type, "v2")) {
             assertProblem(get(shop, "/busy"), 409);
             assertProblem(get(shop, "/future"), 409);
             assertProblem(get(shop, "/queue"), 503);
+            assertThat(output).doesNotContain("gets the status 409", "Raise wait-at-most");
             assertThat(get(shop, "/handled").statusCode()).isEqualTo(423);
             assertThat(get(shop, "/handled").body()).contains("secret-order");
             assertProblem(get(shop, "/any/busy"), 409);

@@ -62,18 +62,18 @@ class TutorialTests {
 
     private void sellsTwiceWithoutLock(Step step) throws Exception {
         rebuild(step);
-        start("a").awaitOutput(STARTED);
+        awaitStart(start("a"));
         assertSoldTwice(step.command(0));
     }
 
     private void sellsOnceWithLock(Step step) throws Exception {
         rebuild(step);
-        start("a").awaitOutput(STARTED);
+        awaitStart(start("a"));
         assertThat(run(step.command(0))).containsOnlyOnce("bought");
     }
 
     private void twoInstancesShareTheLock(Step step) throws Exception {
-        start("b", PORT_OF_B).awaitOutput(STARTED);
+        awaitStart(start("b", PORT_OF_B));
         assertThat(run(step.command(0))).containsOnlyOnce("bought");
     }
 
@@ -189,6 +189,11 @@ class TutorialTests {
         for (Program instance : instances) {
             instance.awaitOutput(STARTED);
         }
+    }
+
+    private static void awaitStart(Program instance) throws Exception {
+        instance.awaitOutput(STARTED);
+        assertThat(instance.output().split(STARTED, 2)[0]).doesNotContain(" WARN ");
     }
 
     private Program start(String name, String... arguments) throws IOException {
