@@ -40,7 +40,12 @@ final class LoggingMessageObserver implements MessageObserver {
     @Override
     public void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {
         failures.at(Level.WARN, "Failures of the listener " + subscriber, cause).log(
-                "{} failed to handle {} (attempt {}, after {})", subscriber, id, attempt, duration);
+                "{} failed to handle {} (attempt {}, after {}): {}",
+                subscriber,
+                id,
+                attempt,
+                duration,
+                cause.toString());
     }
 
     @Override

@@ -224,7 +224,12 @@ final class ListenerInvoker<T> {
     boolean reportFailure(LogEntry entry, int attempt, long startNanos, Throwable cause) {
         Duration duration = elapsedSince(startNanos);
         failures.at(Level.WARN, "Failures of the listener " + name.name(), cause).log(
-                "{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, duration);
+                "{} failed to handle {} (attempt {}, after {}): {}",
+                name.name(),
+                entry.id(),
+                attempt,
+                duration,
+                cause.toString());
         context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, duration, cause));
         return attempt < subscriber.options().attempts();
     }

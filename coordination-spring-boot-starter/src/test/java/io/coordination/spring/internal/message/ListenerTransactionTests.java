@@ -205,7 +205,7 @@ class ListenerTransactionTests {
                 Server.POSTGRESQL.createDatabase(), Access.JDBC, List.of(Accounts.class, CatchingListeners.class))) {
             Object unused = shop.bean(CrossInstanceSynchronizer.class).publish("sales", "piano");
             Shop.await(() -> output.getAll().contains("UnexpectedRollbackException"));
-            assertThat(output).contains("name it in noRollbackFor");
+            assertThat(output).containsPattern("WARN.*name it in noRollbackFor");
         }
     }
 }
