@@ -108,7 +108,7 @@ final class LoggingMessageObserver implements MessageObserver {
                     left.reason());
         } else {
             log.warn(
-                    "No longer waiting for {} ({}). It has not handled messages {} to {} from" + " this instance.",
+                    "No longer waiting for {} ({}). It has not handled messages {} to {} from this instance.",
                     left.process(),
                     left.reason(),
                     left.firstUnhandled(),

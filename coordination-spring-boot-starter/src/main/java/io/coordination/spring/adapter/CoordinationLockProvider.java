@@ -92,7 +92,6 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
 
     /** A retry takes over the minimum hold of the earlier attempt. It is never skipped, as that would look like a success. */
     private Optional<SimpleLock> acquireForAttempt(ScheduledCall call, LockConfiguration configuration) {
-
         Lease earlier = call.lastLease();
         Optional<SimpleLock> lock = acquire(earlier == null ? configuration : takeOverHold(earlier, configuration));
         if (lock.isPresent()) {

@@ -1,6 +1,5 @@
 package io.coordination.spring.method
 
-import io.coordination.annotation.LeaderOnly.Elsewhere
 import io.coordination.election.NotLeaderException
 import io.coordination.job.JobTick
 import io.coordination.lock.LockNotAcquiredException
@@ -56,8 +55,7 @@ internal class CoroutineAdvice(
             try {
                 leader.coordinator().get().leadUntil(leader.group(), finished) { stopRequested.complete(Unit) }
             } catch (notLeader: NotLeaderException) {
-                return if (leader.elsewhere() == Elsewhere.FAIL) throw notLeader
-                else leader.returnType().skippedResult()
+                return leader.skipOrThrow(notLeader, call)
             }
         try {
             return runAndReportLeaseLoss(leadership.lease()) {
@@ -65,11 +63,12 @@ internal class CoroutineAdvice(
                 stopRequested.thenRun { scope.cancel() }
                 inner(LeaseContext.withLease(context, leader.leaseOf(leadership)))
             }
-        } catch (cancelled: CancellationException) {
-            if (currentCoroutineContext().isActive) {
+        } catch (failure: Throwable) {
+            leader.onAttemptFailed(call, failure)
+            if (failure is CancellationException && currentCoroutineContext().isActive) {
                 leadership.ensureHeld()
             }
-            throw cancelled
+            throw failure
         } finally {
             finished.complete(Unit)
         }

@@ -67,6 +67,7 @@ public final class ElectionRuntime implements FeatureRuntime {
 
     /** Joins the group of an annotated method. */
     void join(String group) {
+        // Builds the coordinator if it is lazy
         InstanceCoordinator unused = coordinator.get();
         LeaderCalls own = built;
         if (own != null && mayAdd(group)) {

@@ -17,7 +17,9 @@ import io.coordination.spring.internal.annotation.Signatures;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
 
 /**
  * A method annotated with {@code @LeaderOnly}.
@@ -31,6 +33,28 @@ public record LeaderMethod(
         @Nullable Boolean fenced,
         ReturnType returnType,
         Supplier<InstanceCoordinator> coordinator) {
+
+    private static final String FAILURE_ATTRIBUTE = LeaderMethod.class.getName();
+
+    /** Notes the failure for outer advice that retries the call. A Flow is left out, as all its ticks share one invocation. */
+    public void onAttemptFailed(MethodInvocation invocation, Throwable failure) {
+        if (!returnType.isPublisher() && invocation instanceof ProxyMethodInvocation proxy) {
+            proxy.setUserAttribute(FAILURE_ATTRIBUTE, failure);
+        }
+    }
+
+    /** Returns the result of a skipped call. A retry is never skipped, because its caller would take that for a success. */
+    public @Nullable Object skipOrThrow(NotLeaderException notLeader, MethodInvocation invocation) {
+        if (invocation instanceof ProxyMethodInvocation proxy
+                && proxy.getUserAttribute(FAILURE_ATTRIBUTE) instanceof Throwable earlier) {
+            notLeader.addSuppressed(earlier);
+            throw notLeader;
+        }
+        if (elsewhere == Elsewhere.FAIL) {
+            throw notLeader;
+        }
+        return returnType.skippedResult();
+    }
 
     /** Returns the lease under which the method runs. */
     public Lease leaseOf(Leadership leadership) {
@@ -55,11 +79,12 @@ public record LeaderMethod(
                                 .get()
                                 .<@Nullable Object, Exception>callAsLeader(
                                         group, leadership -> runInView(leadership, body));
-            } catch (NotLeaderException notLeader) {
-                if (started.get() || elsewhere == Elsewhere.FAIL) {
-                    throw notLeader;
+            } catch (Throwable failure) {
+                if (failure instanceof NotLeaderException notLeader && !started.get()) {
+                    return skipOrThrow(notLeader, invocation);
                 }
-                return returnType.skippedResult();
+                onAttemptFailed(invocation, failure);
+                throw failure;
             }
         };
     }

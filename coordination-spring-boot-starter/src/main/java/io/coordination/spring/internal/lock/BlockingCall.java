@@ -82,12 +82,12 @@ public record BlockingCall(LockedMethod method, RunningTransaction transaction) 
             lease.closeAndWait();
             return null;
         }
-        stage.whenComplete((value, failure) -> {
-            if (failure != null) {
-                method.onAttemptFailed(invocation, lease, failure);
-            }
-        });
-        return LockedFuture.of(stage, lease, method.abortsOnLeaseLoss());
+
+        return LockedFuture.of(
+                stage,
+                lease,
+                method.abortsOnLeaseLoss(),
+                failure -> method.onAttemptFailed(invocation, lease, failure));
     }
 
     @SuppressWarnings("try") // the frame variable exists only to be closed

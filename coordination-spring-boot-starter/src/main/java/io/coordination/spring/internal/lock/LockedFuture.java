@@ -5,6 +5,7 @@ import io.coordination.lock.LeaseLostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A future that releases the lease when the stage returned by a method completes, and completes after the release. */
@@ -12,16 +13,18 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     private final CompletableFuture<?> work;
     private final Lease lease;
+    private final Consumer<Throwable> beforeFailure;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-    private LockedFuture(CompletableFuture<?> work, Lease lease) {
+    private LockedFuture(CompletableFuture<?> work, Lease lease, Consumer<Throwable> beforeFailure) {
         this.work = work;
         this.lease = lease;
+        this.beforeFailure = beforeFailure;
     }
 
     static <T extends @Nullable Object> LockedFuture<T> of(
-            CompletionStage<T> stage, Lease lease, boolean abortOnLeaseLoss) {
-        LockedFuture<T> future = new LockedFuture<>(stage.toCompletableFuture(), lease);
+            CompletionStage<T> stage, Lease lease, boolean abortOnLeaseLoss, Consumer<Throwable> beforeFailure) {
+        LockedFuture<T> future = new LockedFuture<>(stage.toCompletableFuture(), lease, beforeFailure);
         if (abortOnLeaseLoss) {
             lease.onLost(loss -> future.abort());
         }
@@ -59,8 +62,10 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
             if (lost != null) {
                 failure.addSuppressed(lost);
             }
+            beforeFailure.accept(failure);
             completeExceptionally(failure);
         } else if (lost != null) {
+            beforeFailure.accept(lost);
             completeExceptionally(lost);
         } else {
             complete(value);

@@ -72,8 +72,7 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
         if (stage == null) {
             throw new IllegalStateException(method.method() + " returned null instead of a stage.");
         }
-        Object unused = ((CompletionStage<?>) stage).whenComplete((value, failure) -> call.onEnded(failure));
-        return (CompletionStage<@Nullable Object>) stage;
+        return ((CompletionStage<@Nullable Object>) stage).whenComplete((value, failure) -> call.onEnded(failure));
     }
 
     /**

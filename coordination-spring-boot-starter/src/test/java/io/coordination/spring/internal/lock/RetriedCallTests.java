@@ -2,10 +2,14 @@ package io.coordination.spring.internal.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.NotLeaderException;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.DistributedLockManager;
@@ -37,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.context.ApplicationContext;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import reactor.core.publisher.Mono;
@@ -199,5 +204,28 @@ class RetriedCallTests {
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
             time.at(time.nanos() + Duration.ofMillis(10).toNanos(), () -> store.release(resource, ticket, reply));
         }
+    }
+
+    static class Expiry {
+        @LeaderOnly("expiry")
+        @Retryable(maxRetries = 1, delay = 0)
+        public void expire(Runnable work) {
+            work.run();
+        }
+    }
+
+    @Test
+    void retryOfAFormerLeaderFails() {
+        ApplicationContext app =
+                applications.start("NONE", List.of(Retries.class, Expiry.class), "coordination.store=local");
+        InstanceCoordinator coordinator = app.getBean(InstanceCoordinator.class);
+        await().until(() -> coordinator.isLeader("expiry"));
+
+        assertThatThrownBy(() -> app.getBean(Expiry.class).expire(() -> {
+                    Object unused = coordinator.pause();
+                    throw new IllegalStateException("The partner is not ready.");
+                }))
+                .isInstanceOf(NotLeaderException.class)
+                .hasStackTraceContaining("The partner is not ready.");
     }
 }
