@@ -24,18 +24,18 @@ public enum ConnectionState {
 
     /**
      * {@return the allowed transitions, without actions} To add actions, define the same states and transitions
-     * yourself. Any state may follow any other, and itself, with two exceptions: {@link #CLOSED} is final, and
-     * {@link #CONNECTING} is refused while connecting or connected, so that only one caller opens the connection.
+     * yourself. Any state may follow any other, with two exceptions: {@link #CLOSED} is final, and {@link #CONNECTING}
+     * is refused while connected, so that no caller opens a second connection. A repeated state is ignored.
      *
      * @param name the name of the definition, used for display, meters and logs
      */
     public static StateDefinition<ConnectionState, Void> definition(String name) {
         StateDefinitionBuilder<ConnectionState, Void> builder = StateDefinition.named(name);
         builder.initial(DISCONNECTED).ends(CLOSED).transitionFromAny(CONNECTING, transition -> transition, CONNECTED);
-        for (ConnectionState state : List.of(CONNECTED, RECONNECTING, FAILED, DISCONNECTED)) {
-            builder.transitionFromAny(state, transition -> transition).transition(state, state);
+        for (ConnectionState state : List.of(CONNECTED, RECONNECTING, FAILED, DISCONNECTED, CLOSED)) {
+            builder.transitionFromAny(state, transition -> transition);
         }
-        return builder.transitionFromAny(CLOSED, transition -> transition).build();
+        return builder.ignoreRepeatedStates().build();
     }
 
     /** Returns the next state of the connection to the other instances, or null if the state is up to date. */

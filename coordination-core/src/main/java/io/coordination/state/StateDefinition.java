@@ -40,12 +40,19 @@ public final class StateDefinition<S, E> {
     private final StateNames<S> stateNames;
     private final String digest;
     private final boolean hasTimeouts;
+    private final boolean ignoresRepeatedStates;
 
-    StateDefinition(String name, S initial, Set<S> ends, Map<S, List<Transition<S, E>>> transitions) {
+    StateDefinition(
+            String name,
+            S initial,
+            Set<S> ends,
+            Map<S, List<Transition<S, E>>> transitions,
+            boolean ignoresRepeatedStates) {
         this.name = name;
         this.initial = initial;
         this.ends = ends;
         this.transitions = transitions;
+        this.ignoresRepeatedStates = ignoresRepeatedStates;
         this.hasTimeouts =
                 transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.after() != null);
         this.stateNames = new StateNames<>(states());
@@ -94,6 +101,10 @@ public final class StateDefinition<S, E> {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    boolean ignoresRepeatedStates() {
+        return ignoresRepeatedStates;
     }
 
     boolean hasRecoveries() {

@@ -21,6 +21,7 @@ public final class StateDefinitionBuilder<S, E> {
     private final Set<S> ends = new LinkedHashSet<>();
     private final Map<S, List<Transition<S, E>>> declared = new LinkedHashMap<>();
     private final List<AnySourceTransition<S, E>> fromAny = new ArrayList<>();
+    private boolean ignoresRepeatedStates;
 
     private record AnySourceTransition<S, E>(Transition<S, E> transition, Set<S> except) {}
 
@@ -84,6 +85,15 @@ public final class StateDefinitionBuilder<S, E> {
         return this;
     }
 
+    /**
+     * Answers a request for the current state with {@link TransitionStatus#UNCHANGED} instead of a failure, unless that
+     * state has a transition to itself.
+     */
+    public StateDefinitionBuilder<S, E> ignoreRepeatedStates() {
+        ignoresRepeatedStates = true;
+        return this;
+    }
+
     private List<Transition<S, E>> transitionsFrom(S state) {
         return declared.computeIfAbsent(state, key -> new ArrayList<>());
     }
@@ -106,7 +116,11 @@ public final class StateDefinitionBuilder<S, E> {
             }
         });
         return new StateDefinition<>(
-                name, initialState, Collections.unmodifiableSet(orderedEnds), Collections.unmodifiableMap(immutable));
+                name,
+                initialState,
+                Collections.unmodifiableSet(orderedEnds),
+                Collections.unmodifiableMap(immutable),
+                ignoresRepeatedStates);
     }
 
     /** Adds the transitions from any state, and the states that have no transitions of their own. */

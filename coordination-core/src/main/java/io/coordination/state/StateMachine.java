@@ -322,11 +322,14 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionResult<S> createRejectedResult(TransitionRequest<S, E> request, S from) {
+        TransitionStatus withoutTransition = definition.ignoresRepeatedStates() && from.equals(request.target)
+                ? TransitionStatus.UNCHANGED
+                : TransitionStatus.NOT_PERMITTED;
         return definition.transitionsFrom(from).stream()
                 .filter(request::matches)
                 .findFirst()
                 .map(first -> result(TransitionStatus.GUARD_REJECTED, first.to(), null))
-                .orElseGet(() -> result(TransitionStatus.NOT_PERMITTED, request.target, null));
+                .orElseGet(() -> result(withoutTransition, request.target, null));
     }
 
     /**
@@ -380,7 +383,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     /** Whether another instance has changed the state, so that the request may succeed from the new state. */
     private boolean shouldRetry(TransitionRequest<S, E> request, TransitionResult<S> result) {
         return switch (result.status()) {
-            case NOT_PERMITTED, GUARD_REJECTED -> hasChangedElsewhere();
+            case NOT_PERMITTED, GUARD_REJECTED, UNCHANGED -> hasChangedElsewhere();
             case CONFLICT -> hasChangedElsewhere() && request.isRepeatable;
             default -> false;
         };

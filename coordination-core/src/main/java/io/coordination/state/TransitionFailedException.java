@@ -41,7 +41,7 @@ public final class TransitionFailedException extends CoordinationException {
                         ? "too many requests were waiting, or the wait timed out."
                         : "the request was rejected; see the cause." + ROLLBACK_NOTE;
             case DEFERRED -> "it was requested within another transition, and runs after that transition.";
-            case COMMITTED, INTERNAL -> "the transition succeeded.";
+            case COMMITTED, INTERNAL, UNCHANGED -> "the request succeeded.";
         };
     }
 }

@@ -30,11 +30,11 @@ public record TransitionResult<S>(
     }
 
     /**
-     * Returns this result if the transition {@linkplain #isDone() happened}, and throws
-     * {@link TransitionFailedException} otherwise.
+     * Returns this result if the transition {@linkplain #isDone() happened} or
+     * {@linkplain TransitionStatus#UNCHANGED was not needed}, and throws {@link TransitionFailedException} otherwise.
      */
     public TransitionResult<S> orThrow() {
-        if (!isDone()) {
+        if (!isDone() && status != TransitionStatus.UNCHANGED) {
             throw new TransitionFailedException(this);
         }
         return this;

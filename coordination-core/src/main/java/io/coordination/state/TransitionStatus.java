@@ -31,5 +31,10 @@ public enum TransitionStatus {
      */
     REJECTED,
     /** The request was made by an action or a listener, and runs after the current transition. */
-    DEFERRED
+    DEFERRED,
+    /**
+     * The requested state is the current one, and the definition
+     * {@linkplain StateDefinitionBuilder#ignoreRepeatedStates ignores repeated states}. Nothing has happened.
+     */
+    UNCHANGED
 }

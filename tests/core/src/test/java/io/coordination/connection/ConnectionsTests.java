@@ -13,6 +13,7 @@ import io.coordination.state.StateManagers;
 import io.coordination.state.TransitionStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -143,15 +144,30 @@ class ConnectionsTests {
     @Test
     void onlyReopeningAnOpenOrClosedConnectionIsRefused() throws InterruptedException {
         for (ConnectionState from : ConnectionState.values()) {
-            for (ConnectionState to : ConnectionState.values()) {
+            for (ConnectionState to : EnumSet.complementOf(EnumSet.of(from))) {
                 AtomicStateManager<ConnectionState, Void> feed =
                         managers.start(ConnectionState.definition("feed"), from + " to " + to);
                 feed.transitionTo(from).orThrow();
-                boolean isOpen = from == ConnectionState.CONNECTING || from == ConnectionState.CONNECTED;
-                boolean isRefused = from == ConnectionState.CLOSED || (isOpen && to == ConnectionState.CONNECTING);
+                boolean isRefused = from == ConnectionState.CLOSED
+                        || (from == ConnectionState.CONNECTED && to == ConnectionState.CONNECTING);
 
                 assertThat(feed.transitionTo(to).isDone()).as(feed.name()).isEqualTo(!isRefused);
             }
         }
+    }
+
+    @Test
+    void repeatedStateIsNeitherAFailureNorAChange() throws InterruptedException {
+        AtomicStateManager<ConnectionState, Void> feed = managers.start(ConnectionState.definition("feed"));
+        List<ConnectionState> changes = new ArrayList<>();
+        feed.watch((before, state) -> changes.add(state));
+        for (ConnectionState state : ConnectionState.values()) {
+            feed.transitionTo(state).orThrow();
+
+            assertThat(feed.transitionTo(state).orThrow().isDone())
+                    .as("%s again", state)
+                    .isFalse();
+        }
+        assertThat(changes).containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(ConnectionState.DISCONNECTED)));
     }
 }
