@@ -102,18 +102,20 @@ final class Dialer {
         String detail = TextSanitizer.describeFailure(failure);
         boolean isTlsClosedEarly =
                 failure instanceof EOFException && address.getScheme().equals("wss");
+        // Where the scheme is not the problem, ws would mislead, because the link may be encrypted within the WebSocket
+        String hostAndPort = address.getAuthority();
         if (failure instanceof UnknownHostException) {
-            return "there is no host named " + address.getHost() + " (" + address
+            return "there is no host named " + address.getHost() + " (" + hostAndPort
                     + "): check the name in coordination.peers, and DNS.";
         } else if (failure instanceof SocketTimeoutException) {
-            return address + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds()
+            return hostAndPort + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds()
                     + " s: check that the instance is running and that no firewall blocks it.";
         } else if (failure instanceof SSLException || isTlsClosedEarly) {
             return "the TLS connection to " + address + " failed: " + detail
                     + ". Check that both instances use an SSL bundle that trusts the other's certificate, that"
                     + " the certificate contains this host name, and that the port uses TLS.";
         } else if (failure instanceof ConnectException) {
-            return "nothing is listening at " + address
+            return "nothing is listening at " + hostAndPort
                     + ": check that the instance is running, and check its coordination.peers.port.";
         }
         return address + " did not respond like a hub: " + detail

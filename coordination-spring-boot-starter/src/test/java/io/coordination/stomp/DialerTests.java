@@ -267,7 +267,7 @@ class DialerTests {
             freePort = serverSocket.getLocalPort();
         }
         assertThat(dial(URI.create("ws://localhost:" + freePort)).closeReason())
-                .contains("nothing is listening at ws://localhost:" + freePort)
+                .contains("nothing is listening at localhost:" + freePort)
                 .contains("check that the instance is running");
         assertThat(dial(URI.create("ws://no-such-host.invalid:7000")).closeReason())
                 .contains("there is no host named no-such-host.invalid");
