@@ -79,6 +79,7 @@ class ReadmeTests {
         Program shop = project.startShop("readme", "--server.port=8080");
         try {
             shop.awaitOutput("Started ShopApplication");
+            assertThat(shop.output()).doesNotContain(" WARN ");
             UUID payment = UUID.randomUUID();
             project.startShell("curl localhost:8080/charge?payment=" + payment).awaitExit();
             shop.awaitOutput("Refunded " + payment);
