@@ -21,18 +21,21 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 
 /**
  * A ShedLock {@code LockProvider} that maps each lock to a lease of the same name. {@code lockAtLeastFor} becomes the
  * minimum hold and {@code lockAtMostFor} the maximum hold. Thread-safe.
  */
-public class CoordinationLockProvider implements ExtensibleLockProvider {
+public class CoordinationLockProvider implements ExtensibleLockProvider, BeanFactoryAware {
     private final Supplier<DistributedLockManager> locks;
     private final @Nullable LockProvider previous;
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
     private final LockOnlyWarning lockOnlyWarning = new LockOnlyWarning();
     private volatile @Nullable ScheduledCalls scheduledCalls;
+    private volatile @Nullable BeanFactory beans;
 
     /**
      * Set while the previous provider is being called. That provider may decorate another wrapped bean, which must not
@@ -80,9 +83,16 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         }
         lockOnlyWarning.check(
                 configuration.getName(),
+                configuration.getLockAtLeastFor(),
+                beans,
                 "A job needs a @Scheduled method with a fixed lock name, ShedLock's mode PROXY_METHOD, and this adapter as"
                         + " the LockProvider bean, without a wrapper. Otherwise schedule the task with JobScheduler.");
         return acquire(configuration);
+    }
+
+    @Override
+    public void setBeanFactory(BeanFactory beanFactory) {
+        beans = beanFactory;
     }
 
     /** Makes scheduled methods claim their tick (the scheduled execution time) before they acquire a lock. */

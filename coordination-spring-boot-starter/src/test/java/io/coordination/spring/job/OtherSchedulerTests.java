@@ -3,12 +3,18 @@ package io.coordination.spring.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.SchedulerLock;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.adapter.CoordinationLockProvider;
 import io.coordination.spring.internal.lock.LockContext;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +27,7 @@ import org.quartz.Scheduler;
 import org.quartz.TriggerBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
@@ -37,6 +44,13 @@ class OtherSchedulerTests {
 
         @SchedulerLock(name = "digest", minimumHold = "1h")
         public void digest(JobExecutionContext tick) {}
+    }
+
+    static class ShedLockAdapter {
+        @Bean
+        LockProvider lockProvider(DistributedLockManager locks) {
+            return new CoordinationLockProvider(locks);
+        }
     }
 
     @ParameterizedTest
@@ -56,16 +70,19 @@ class OtherSchedulerTests {
             factory.setDataSource(database);
         }
         factory.setWaitForJobsToCompleteOnShutdown(true);
-        LockContext.with(Reminders.class)
+        LockContext.with(Reminders.class, ShedLockAdapter.class)
                 .withBean(SchedulerFactoryBean.class, () -> factory)
                 .run(app -> {
                     Reminders reminders = app.getBean(Reminders.class);
+                    LockProvider shedLock = app.getBean(LockProvider.class);
                     CompletableFuture<Boolean> done = new CompletableFuture<>();
                     Scheduler quartz = factory.getScheduler();
                     quartz.setJobFactory((bundle, scheduler) -> tick -> {
                         reminders.send();
                         reminders.send();
                         reminders.digest(tick);
+                        lockAndUnlock(shedLock, "without-hold", Duration.ZERO);
+                        lockAndUnlock(shedLock, "with-hold", Duration.ofMinutes(1));
                         done.complete(true);
                     });
                     quartz.scheduleJob(
@@ -78,6 +95,15 @@ class OtherSchedulerTests {
         assertThat(output.getAll().lines().filter(line -> line.contains("WARN") && line.contains("Reminders.")))
                 .hasSize(warnings)
                 .allSatisfy(line -> assertThat(line).contains("Reminders.send", "minimumHold"));
+        assertThat(output.getAll().lines().filter(line -> line.contains("-hold\", but is not a job")))
+                .hasSize(warnings)
+                .allSatisfy(line -> assertThat(line).contains("without-hold", "lockAtLeastFor"));
+    }
+
+    private static void lockAndUnlock(LockProvider shedLock, String name, Duration lockAtLeastFor) {
+        shedLock.lock(new LockConfiguration(Instant.now(), name, Duration.ofHours(1), lockAtLeastFor))
+                .orElseThrow()
+                .unlock();
     }
 
     @Test

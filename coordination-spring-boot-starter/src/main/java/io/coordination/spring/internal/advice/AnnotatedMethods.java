@@ -140,7 +140,8 @@ public final class AnnotatedMethods implements JobFinder {
         if (Signatures.isCoroutine(method)) {
             return CoroutineCall.of(method, annotated);
         }
-        MethodCall call = warnIfOnlyLocked(annotated, checkArguments(annotated.lock(), annotated.call(transaction)));
+        MethodCall call =
+                warnIfOnlyLocked(method, annotated, checkArguments(annotated.lock(), annotated.call(transaction)));
         Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null
                 ? fencing.get().aroundCalls(method, targetClass)
                 : null;
@@ -170,13 +171,14 @@ public final class AnnotatedMethods implements JobFinder {
     }
 
     /** A lock with permits, or one that holds each key for a minimum time, is not meant to be a job. */
-    private MethodCall warnIfOnlyLocked(AnnotatedMethod annotated, MethodCall call) {
+    private MethodCall warnIfOnlyLocked(Method method, AnnotatedMethod annotated, MethodCall call) {
         for (DeclaredLock lock : annotated.declaredLocks()) {
             boolean holdsEachKey =
                     lock.key() != null && !lock.options().minimumHold().isZero();
             if (lock.isSchedulerLock() && lock.options().permits() == 1 && !holdsEachKey) {
+                String remedy = "Schedule " + MethodNames.describe(method) + " with @Scheduled or JobScheduler.";
                 return invocation -> {
-                    lockOnlyWarning.check(lock, invocation.getMethod(), beans);
+                    lockOnlyWarning.check(lock.name(), lock.options().minimumHold(), beans, remedy);
                     return call.run(invocation);
                 };
             }

@@ -2,11 +2,10 @@ package io.coordination.spring.internal.job;
 
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
-import io.coordination.spring.internal.annotation.MethodNames;
-import io.coordination.spring.internal.lock.DeclaredLock;
-import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.impl.SchedulerRepository;
@@ -21,7 +20,7 @@ public final class LockOnlyWarning {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
-    private static final List<String> SCHEDULER_FRAMES = List.of(
+    private static final List<String> SPRING_FRAMES = List.of(
             "org.springframework.scheduling.support.",
             "org.springframework.scheduling.config.",
             "org.springframework.scheduling.concurrent.ReschedulingRunnable");
@@ -36,30 +35,28 @@ public final class LockOnlyWarning {
 
     private final WarningLimit warnings = new WarningLimit();
 
-    /** Warns within a task of Spring's scheduler. */
-    public void check(String lock, String remedy) {
-        if (warnings.isUnused(lock) && isTaskOf(SCHEDULER_FRAMES, callers())) {
-            warn(lock, remedy);
-        }
-    }
-
-    /** Also warns within a task of Quartz or the JDK, unless a minimum hold or a cluster lets only one instance run it. */
-    public void check(DeclaredLock lock, Method method, BeanFactory beans) {
-        if (!warnings.isUnused(lock.name())) {
+    /**
+     * Under Quartz or a scheduler of the JDK, a minimum hold lets only one instance run a tick, and so does a cluster.
+     *
+     * @param beans null if they are unknown, so that Quartz may be clustered
+     */
+    public void check(String lock, Duration minimumHold, @Nullable BeanFactory beans, String remedy) {
+        if (!warnings.isUnused(lock)) {
             return;
         }
         List<String> callers = callers();
-        if (isTaskOf(SCHEDULER_FRAMES, callers)) {
+        if (containsAny(callers, COORDINATED_FRAMES)) {
+            return;
+        }
+        if (containsAny(callers, SPRING_FRAMES)) {
+            warn(lock, remedy);
+        } else if (minimumHold.isZero()
+                && (containsAny(callers, JDK_FRAMES)
+                        || (containsAny(callers, QUARTZ_FRAMES) && beans != null && !Quartz.isClustered(beans)))) {
             warn(
-                    lock.name(),
-                    "Add @Scheduled to " + MethodNames.describe(method) + ", or schedule it with JobScheduler.");
-        } else if (lock.options().minimumHold().isZero()
-                && (isTaskOf(JDK_FRAMES, callers)
-                        || (isTaskOf(QUARTZ_FRAMES, callers) && !Quartz.isClustered(beans)))) {
-            warn(
-                    lock.name(),
-                    "Schedule " + MethodNames.describe(method) + " with @Scheduled or JobScheduler instead. To keep its"
-                            + " scheduler, set a minimumHold that is a little shorter than the time between two ticks.");
+                    lock,
+                    remedy + " To keep its scheduler, set a minimumHold (lockAtLeastFor in ShedLock) that is a little"
+                            + " shorter than the time between two ticks.");
         }
     }
 
@@ -77,10 +74,6 @@ public final class LockOnlyWarning {
         return StackWalker.getInstance()
                 .walk(frames -> frames.map(frame -> frame.getClassName() + "." + frame.getMethodName())
                         .toList());
-    }
-
-    private static boolean isTaskOf(List<String> scheduler, List<String> callers) {
-        return containsAny(callers, scheduler) && !containsAny(callers, COORDINATED_FRAMES);
     }
 
     private static boolean containsAny(List<String> callers, List<String> prefixes) {
