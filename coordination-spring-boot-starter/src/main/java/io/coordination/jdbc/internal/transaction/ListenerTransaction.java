@@ -49,13 +49,13 @@ public record ListenerTransaction(
         boolean run(PlatformTransactionManager manager, HandlerInvocation invocation, Predicate<Runnable> transaction);
     }
 
-    /** Wraps a checked exception, so that it propagates out of the transaction and ends it. */
-    private static final class CheckedFailure extends RuntimeException {
+    /** Carries an exception out of the transaction, if it is checked or could be taken for a failure of the commit. */
+    private static final class ListenerFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         final Exception failure;
 
-        CheckedFailure(Exception failure) {
+        ListenerFailure(Exception failure) {
             super(failure);
             this.failure = failure;
         }
@@ -96,12 +96,12 @@ public record ListenerTransaction(
                         invocation.precondition().run();
                         callListener(invocation.call(), status);
                     }))));
-        } catch (CheckedFailure checked) {
-            throw checked.failure;
+        } catch (ListenerFailure wrapped) {
+            throw wrapped.failure;
         } catch (UnexpectedRollbackException rolledBack) {
             throw new UnexpectedRollbackException(
                     "The listener's transaction was marked as rollback-only, so its message counts as not handled."
-                            + " That happens when the listener catches the exception of a @Transactional method. If the"
+                            + " Usually the listener has caught the exception of a @Transactional method. If that"
                             + " exception is an expected result, name it in noRollbackFor of that method.",
                     rolledBack);
         }
@@ -112,7 +112,9 @@ public record ListenerTransaction(
             handling.run();
         } catch (Exception failure) {
             if (!commitsDespite.test(failure) || status.isRollbackOnly()) {
-                throw failure instanceof RuntimeException unchecked ? unchecked : new CheckedFailure(failure);
+                throw failure instanceof RuntimeException unchecked && !(failure instanceof UnexpectedRollbackException)
+                        ? unchecked
+                        : new ListenerFailure(failure);
             }
             log.warn(
                     "The listener {} has thrown an exception that its rules exclude from a rollback. Its transaction"

@@ -82,7 +82,6 @@ public record BlockingCall(LockedMethod method, RunningTransaction transaction) 
             lease.closeAndWait();
             return null;
         }
-
         return LockedFuture.of(
                 stage,
                 lease,

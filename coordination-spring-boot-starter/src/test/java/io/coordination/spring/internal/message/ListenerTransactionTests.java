@@ -29,6 +29,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -197,6 +198,11 @@ class ListenerTransactionTests {
         public void debit(String sale) {
             assertThatException().isThrownBy(accounts::debit);
         }
+
+        @CausalListener(topic = "sales", name = "audits", oncePerApplication = true)
+        public void audit(String sale) {
+            throw new UnexpectedRollbackException("Another transaction was rolled back.");
+        }
     }
 
     @Test
@@ -204,8 +210,11 @@ class ListenerTransactionTests {
         try (Shop shop = Shop.start(
                 Server.POSTGRESQL.createDatabase(), Access.JDBC, List.of(Accounts.class, CatchingListeners.class))) {
             Object unused = shop.bean(CrossInstanceSynchronizer.class).publish("sales", "piano");
-            Shop.await(() -> output.getAll().contains("UnexpectedRollbackException"));
-            assertThat(output).containsPattern("WARN.*name it in noRollbackFor");
+            Shop.await(() ->
+                    output.getAll().contains("debits failed") && output.getAll().contains("audits failed"));
+            assertThat(output)
+                    .containsPattern("WARN.*debits failed.*name it in noRollbackFor")
+                    .containsPattern("WARN.*audits failed.*Another transaction was rolled back");
         }
     }
 }
