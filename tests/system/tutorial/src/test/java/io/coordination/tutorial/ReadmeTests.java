@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.h2.tools.Server;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,8 +67,9 @@ class ReadmeTests {
 
     @Test
     void codeAndConfigurationGiveTheShownOutput(@TempDir Path folder) throws Exception {
-        Project project = new Project(
-                folder, Map.of(8080, new Ports(ProcessHandle.current().pid()).next()));
+        Ports ports = new Ports(ProcessHandle.current().pid());
+        int databasePort = ports.next();
+        Project project = new Project(folder, Map.of(8080, ports.next(), 9092, databasePort));
         project.build(new Step(
                 List.of(
                         new Step.Change(
@@ -76,7 +78,11 @@ class ReadmeTests {
                                 APPLICATION.replace("METHODS", block("java"))),
                         new Step.Change(false, "src/main/resources/application.yml", block("yaml"))),
                 List.of()));
-        Program shop = project.startShop("readme", "--server.port=8080");
+        // A database in the application's own memory would rightly cause a warning
+        Server database = Server.createTcpServer("-tcpPort", String.valueOf(databasePort), "-ifNotExists")
+                .start();
+        Program shop = project.startShop(
+                "readme", "--server.port=8080", "--spring.datasource.url=jdbc:h2:tcp://localhost:9092/mem:readme");
         try {
             shop.awaitOutput("Started ShopApplication");
             assertThat(shop.output()).doesNotContain(" WARN ");
@@ -98,6 +104,7 @@ class ReadmeTests {
                     .contains("\"UP\"", "order 17");
         } finally {
             shop.kill();
+            database.stop();
         }
     }
 
