@@ -25,7 +25,7 @@ public enum ConnectionState {
     /**
      * {@return the allowed transitions, without actions} To add actions, define the same states and transitions
      * yourself. Any state may follow any other, with two exceptions: {@link #CLOSED} is final, and {@link #CONNECTING}
-     * is refused while connected, so that no caller opens a second connection. A repeated state is ignored.
+     * is refused while connected. A repeated state is ignored.
      *
      * @param name the name of the definition, used for display, meters and logs
      */
