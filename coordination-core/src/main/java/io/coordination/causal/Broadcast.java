@@ -88,7 +88,7 @@ final class Broadcast {
      */
     void announceStop() {
         digests.send(processes.remotes.values(), phase());
-        processes.remotes.keySet().forEach(process -> effects.send(process, new StopNotice.Stopped()));
+        processes.remotes.values().forEach(remote -> effects.send(remote.process, new StopNotice.Stopped()));
     }
 
     void leave() {
@@ -184,7 +184,7 @@ final class Broadcast {
         remoteProcess.isPushing = false;
         remoteProcess.nextPushAt = now;
         // Messages in flight are lost when a link breaks
-        remoteProcess.lastPushed = remoteProcess.progress(processes.self).delivered();
+        remoteProcess.lastPushed = remoteProcess.ownProgress().delivered();
         // The remote process may not know all senders yet
         stability.updateAll();
         digests.scheduleDigest(remoteProcess, now);
@@ -231,7 +231,7 @@ final class Broadcast {
                 effects.reportDropped(DropReason.TOO_MANY_PROCESSES);
                 return null;
             }
-            remoteProcess = new RemoteProcess(process, now);
+            remoteProcess = new RemoteProcess(process, processes.self, now);
             processes.remotes.put(process, remoteProcess);
         }
         return remoteProcess;
@@ -297,14 +297,14 @@ final class Broadcast {
             return;
         }
         boolean wasJoined = remoteProcess.isJoined();
-        List<Progress> advanced = remoteProcess.applyDigest(digest, processes.self, now);
+        List<Progress> advanced = remoteProcess.applyDigest(digest, now);
         if (!wasJoined || remoteProcess.hasLostLink) {
             processes.onLinksChanged();
         }
         if (remoteProcess.isJoined() && !wasJoined) {
             cutRequests.onJoined(from);
             membership.onReplaced(from);
-            remoteProcess.lastPushed = remoteProcess.progress(processes.self).delivered();
+            remoteProcess.lastPushed = remoteProcess.ownProgress().delivered();
         }
         if (remoteProcess.isJoined()) {
             awaitedNodes.onDigest(from, digest);

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class CausalOrder<K> {
 
     private final Map<K, Set<K>> blockedSenders = new HashMap<>();
+    private final Queue<K> pendingSenders = new ArrayDeque<>();
 
     /** Delivers all messages that have become deliverable now that a sender has a new message. */
     void advance(K sender, Senders<K> senders) {
-        Queue<K> pendingSenders = new ArrayDeque<>(0);
+        
         for (K next = sender; next != null; next = pendingSenders.poll()) {
             while (senders.hasNext(next)) {
                 K awaitedSender = senders.findBlockingSender(next);

@@ -44,9 +44,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
 
     /** Returns the dependencies of this process's next message, omitting those of its previous message. */
     List<MessageId> nextDependencies() {
-        if (recentSenders.isEmpty()) {
-            return List.of();
-        }
+        
         List<MessageId> nextDependencies = new ArrayList<>();
         for (ProcessId sender : recentSenders) {
             // Include terminated senders, because partitioned processes may not know of their messages
@@ -73,7 +71,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     }
 
     void advanceAll(long nowNanos) {
-        List.copyOf(processes.logs.keySet()).forEach(sender -> advance(sender, nowNanos));
+        processes.logs.values().forEach(log -> advance(log.sender, nowNanos));
     }
 
     /**

@@ -22,11 +22,7 @@ final class DigestSender {
     private final KnownProcesses processes;
     private final BroadcastEffects effects;
 
-    /**
-     * The number of handled messages from one sender that triggers an immediate digest, because the sender may be
-     * waiting for capacity.
-     */
-    private final int maxUnreported;
+    private final int window;
 
     private long lastDigestNumber;
     private long nextBroadcastAt = Alarm.NEVER;
@@ -34,7 +30,7 @@ final class DigestSender {
     DigestSender(KnownProcesses processes, MessageSettings settings, BroadcastEffects effects) {
         this.processes = processes;
         this.effects = effects;
-        this.maxUnreported = settings.window() / 4;
+        this.window = settings.window();
     }
 
     void sendSoon(long now) {
@@ -63,11 +59,16 @@ final class DigestSender {
         effects.scheduleTick(remote.nextDigestAt);
     }
 
+    /**
+     * The sender may be waiting for capacity, so it gets a digest after each quarter of its window. The others need
+     * one only to discard its messages.
+     */
     void onHandled(SenderLog log, long now) {
-        if (++log.unreportedCount >= maxUnreported) {
+        sendSoon(now);
+        if (++log.unreportedCount >= window) {
             scheduleDigest(now);
-        } else {
-            sendSoon(now);
+        } else if (log.unreportedCount % (window / 4) == 0) {
+            confirm(log.sender, now);
         }
     }
 

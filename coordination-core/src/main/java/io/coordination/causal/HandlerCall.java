@@ -28,13 +28,7 @@ record HandlerCall(
         Observers<MessageObserver> observers,
         TimeSource time) {
 
-    /** Set while the current thread is running a handler. */
-    private static final ThreadLocal<Boolean> HANDLING = new ThreadLocal<>();
-
-    /** Returns whether the calling thread is running a handler of any synchronizer. */
-    static boolean isHandling() {
-        return Boolean.TRUE.equals(HANDLING.get());
-    }
+    
 
     PayloadReader createReader(Subscriber<?> subscriber, List<Type> topicTypes) {
         return new PayloadReader(subscriber, topicTypes, payloads.codec(), payloads.messaging());
@@ -53,7 +47,7 @@ record HandlerCall(
             Stopwatch stopwatch) {
         Published message = unhandled.published;
         MessageId id = message.id();
-        Envelope envelope = new Envelope(id, message.payload(), null);
+        Envelope envelope = null;
         boolean isForwarded = subscriber.type() == Envelope.class;
         T payload;
         try {
@@ -68,7 +62,8 @@ record HandlerCall(
             }
             payload = decoded;
         } catch (Throwable unreadable) {
-            handleAsDeadLetter(subscriber, message, envelope, 0, unreadable, stopwatch);
+            Body content = envelope == null ? message.payload() : envelope.payload();
+            handleAsDeadLetter(subscriber, message, content, 0, unreadable, stopwatch);
             return true;
         }
         Headers headers = isForwarded ? message.headers() : message.headers().withoutOwn();
@@ -87,7 +82,7 @@ record HandlerCall(
         if (attempt < subscriber.options().attempts()) {
             return false;
         }
-        handleAsDeadLetter(subscriber, message, envelope, attempt, failure, stopwatch);
+        handleAsDeadLetter(subscriber, message, envelope.payload(), attempt, failure, stopwatch);
         return true;
     }
 
@@ -106,7 +101,7 @@ record HandlerCall(
         boolean isInternal = subscriber.type() == Body.class || subscriber.type() == Envelope.class;
         WorkContext context =
                 isInternal ? WorkContext.NONE : payloads.messaging().context();
-        HANDLING.set(true);
+        
         new RunningListener(subscriber.name(), stableId).enter();
 
         try {
@@ -122,7 +117,7 @@ record HandlerCall(
             return failure;
         } finally {
             RunningListener.leave();
-            HANDLING.set(false);
+            
         }
     }
 
@@ -142,13 +137,11 @@ record HandlerCall(
 
     private void handleAsDeadLetter(
             Subscriber<?> subscriber,
-            Published message,
-            Envelope envelope,
-            int attempts,
+            Published message, Body content, int attempts,
             Throwable cause,
             Stopwatch stopwatch) {
         // Copy the payload, because dead letters are retained for a long time
-        Body payload = Body.of(envelope.payload().bytes());
+        Body payload = Body.of(content.bytes());
         DeadLetter letter = new DeadLetter(
                 subscriber.name(), message.topic(), message.id(), payload, attempts, cause, message.headers());
         observers.tell(observer -> observer.deadLetter(letter));

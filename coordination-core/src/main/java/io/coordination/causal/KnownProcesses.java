@@ -27,11 +27,8 @@ final class KnownProcesses {
 
     final ProcessId self;
     final SenderLog ownLog;
-    final SortedMap<ProcessId, SenderLog> logs = new TreeMap<>();
-    final SortedMap<ProcessId, RemoteProcess> remotes = new TreeMap<>();
-
-    /** The same entries as {@link #logs}, for fast per-message lookups. */
-    private final Map<ProcessId, SenderLog> logLookup = new HashMap<>();
+    final ProcessMap<SenderLog> logs = new ProcessMap<>();
+    final ProcessMap<RemoteProcess> remotes = new ProcessMap<>();
 
     /** The number of the last message of each departed process. All processes have handled that message. */
     private final Map<ProcessId, Long> departed = new LinkedHashMap<>() {
@@ -62,7 +59,7 @@ final class KnownProcesses {
 
     private void addLog(SenderLog log) {
         logs.put(log.sender, log);
-        logLookup.put(log.sender, log);
+        
         lastSender = null;
     }
 
@@ -72,7 +69,7 @@ final class KnownProcesses {
     SenderLog log(ProcessId sender) {
         if (sender != lastSender) {
             lastSender = sender;
-            lastLog = logLookup.get(sender);
+            lastLog = logs.get(sender);
         }
         return lastLog;
     }
@@ -130,7 +127,7 @@ final class KnownProcesses {
     /** Removes a sender that has left and whose messages all processes have handled. */
     void markDeparted(SenderLog log) {
         logs.remove(log.sender);
-        logLookup.remove(log.sender);
+        
         lastSender = null;
         nameBytes -= 3 * log.sender.nodeId().length();
         departed.put(log.sender, log.delivered());
@@ -155,7 +152,7 @@ final class KnownProcesses {
      */
     long known(SenderLog log) {
         long known = log.known();
-        if (log != ownLog && !isLinked(log)) {
+        if (log != ownLog && !isLinked(log.sender)) {
             for (RemoteProcess remote : remotes.values()) {
                 known = Math.max(known, remote.progress(log.sender).delivered());
             }
@@ -163,15 +160,7 @@ final class KnownProcesses {
         return known;
     }
 
-    /** Same as {@link #isLinked(ProcessId)} for the log's sender, but usually without a lookup. */
-    private boolean isLinked(SenderLog log) {
-        RemoteProcess remote = log.remote;
-        if (remote == null || !remote.linked || !remote.waitedFor) {
-            remote = remotes.get(log.sender);
-            log.remote = remote;
-        }
-        return remote != null && remote.linked;
-    }
+    
 
     boolean isLinked(ProcessId process) {
         RemoteProcess remote = remotes.get(process);
@@ -194,7 +183,7 @@ final class KnownProcesses {
     Map<ProcessId, Long> startingPoint() {
         boolean isAllRetained = logs.values().stream().allMatch(log -> log.discarded() == log.forgotten());
         Map<ProcessId, Long> startingPoint = collectNumbers(isAllRetained ? SenderLog::forgotten : SenderLog::handled);
-        deliveredAtLastSkip.keySet().retainAll(logs.keySet());
+        deliveredAtLastSkip.keySet().removeIf(sender -> !logs.containsKey(sender));
         deliveredAtLastSkip.forEach((sender, last) -> startingPoint.merge(sender, last, Math::max));
         return startingPoint;
     }
@@ -257,7 +246,7 @@ final class KnownProcesses {
 
     private Map<ProcessId, Long> collectNumbers(ToLongFunction<SenderLog> number) {
         Map<ProcessId, Long> numbers = new TreeMap<>();
-        logs.forEach((sender, log) -> numbers.put(sender, number.applyAsLong(log)));
+        logs.values().forEach(log -> numbers.put(log.sender, number.applyAsLong(log)));
         numbers.values().removeIf(entry -> entry == 0);
         return numbers;
     }
@@ -387,7 +376,7 @@ final class KnownProcesses {
         long min = ownLog.handled();
         for (RemoteProcess remote : remotes.values()) {
             if (remote.isConfirmationRequired()) {
-                min = Math.min(min, remote.lastConfirmed(self));
+                min = Math.min(min, remote.lastConfirmed());
             }
         }
         return min;
@@ -398,7 +387,7 @@ final class KnownProcesses {
         long min = ownLog.handled();
         for (RemoteProcess remote : remotes.values()) {
             if (remote.isTracked() && remote.isResponsive(now)) {
-                min = Math.min(min, remote.progress(self).handled());
+                min = Math.min(min, remote.ownProgress().handled());
             }
         }
         return min;
@@ -416,7 +405,7 @@ final class KnownProcesses {
     /** Returns the processes that have not confirmed handling this process's messages up to the given number. */
     List<ProcessId> unconfirmedProcesses(long number) {
         return remotes.values().stream()
-                .filter(remote -> remote.isConfirmationRequired() && remote.lastConfirmed(self) < number)
+                .filter(remote -> remote.isConfirmationRequired() && remote.lastConfirmed() < number)
                 .map(remote -> remote.process)
                 .toList();
     }
@@ -440,7 +429,7 @@ final class KnownProcesses {
         minHandled = Math.max(minHandled, log.forgotten());
         // Omit local messages that have not been pushed yet, or the receiver would request them
         long known = log == ownLog ? Math.max(receiver.lastPushed, ownLog.forgotten()) : log.known();
-        Presence presence = isLinked(log) ? Presence.LINKED : Presence.NOT_LINKED;
+        Presence presence = isLinked(log.sender) ? Presence.LINKED : Presence.NOT_LINKED;
         return new Progress(log.sender, presence, known, log.delivered(), log.handled(), minDelivered, minHandled);
     }
 }

@@ -50,7 +50,7 @@ final class MembershipTracker {
 
     /** Called when a later process with the same node id has joined. */
     void onReplaced(ProcessId successor) {
-        for (RemoteProcess candidate : List.copyOf(processes.remotes.values())) {
+        for (RemoteProcess candidate : processes.remotes.values()) {
             if (candidate.process.nodeId().equals(successor.nodeId())
                     && candidate.process.incarnation() < successor.incarnation()) {
                 evict(candidate, Reason.REPLACED);
@@ -60,7 +60,7 @@ final class MembershipTracker {
 
     /** Stops retaining messages for processes that have stopped. */
     void evictStopped() {
-        for (RemoteProcess candidate : List.copyOf(processes.remotes.values())) {
+        for (RemoteProcess candidate : processes.remotes.values()) {
             if (candidate.isStopped) {
                 evict(candidate, Reason.GOODBYE);
             }
@@ -70,7 +70,7 @@ final class MembershipTracker {
     /** Stops waiting for the process. */
     void evict(RemoteProcess remote, Reason reason) {
         if (remote.waitedFor && remote.isTracked()) {
-            long first = remote.progress(processes.self).handled() + 1;
+            long first = remote.ownProgress().handled() + 1;
             long last = processes.ownLog.known();
             MemberLeft left =
                     new MemberLeft(remote.process, reason, first <= last ? first : 0, first <= last ? last : 0);
@@ -110,14 +110,14 @@ final class MembershipTracker {
         boolean isRetainingTooMuch =
                 isFull && processes.ownLog.known() - processes.handledByResponsive(now) < settings.window();
         boolean hasChanged = false;
-        for (RemoteProcess remote : List.copyOf(processes.remotes.values())) {
+        for (RemoteProcess remote : processes.remotes.values()) {
             Reason reason = evictionReason(remote, isFull, isRetainingTooMuch, now);
             if (reason != null) {
                 evict(remote, reason);
                 hasChanged = true;
             }
         }
-        for (SenderLog log : List.copyOf(processes.logs.values())) {
+        for (SenderLog log : processes.logs.values()) {
             hasChanged |= checkDeparture(log, now);
         }
         boolean isStable = !isFull
@@ -140,7 +140,7 @@ final class MembershipTracker {
         boolean isBehind = Math.max(remote.lastProgressAt, fullSince) <= now - timeout;
         return isFull
                         && remote.waitedFor
-                        && remote.progress(processes.self).handled() < processes.ownLog.known()
+                        && remote.ownProgress().handled() < processes.ownLog.known()
                         && (isBehind || isRetainingTooMuch && remote.isStalled(now))
                 ? Reason.BEHIND
                 : null;

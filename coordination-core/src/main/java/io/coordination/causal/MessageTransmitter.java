@@ -113,8 +113,8 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     }
 
     private boolean isFirstRelay(ProcessId sender, RemoteProcess target) {
-        for (RemoteProcess other : processes.remotes.headMap(processes.self).values()) {
-            if (other.linked && other.isLinkedTo(sender) && target.isLinkedTo(other.process)) {
+        for (RemoteProcess other : processes.remotes.values()) {
+            if (other.process.compareTo(processes.self) < 0 && other.linked && other.isLinkedTo(sender) && target.isLinkedTo(other.process)) {
                 return false;
             }
         }

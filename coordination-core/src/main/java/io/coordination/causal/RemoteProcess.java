@@ -78,15 +78,19 @@ final class RemoteProcess {
     boolean hasLostLink;
 
     private long lastDigestNumber;
+    private final ProcessId self;
     private final Progress noProgress;
+    private Progress ownProgress;
     private Map<ProcessId, Progress> progress = Map.of();
 
     /** The starting position that was sent to the process. Kept until the process reports that it has joined. */
     private @Nullable Map<ProcessId, Progress> startingPoint;
 
-    RemoteProcess(ProcessId process, long now) {
+    RemoteProcess(ProcessId process, ProcessId self, long now) {
         this.process = process;
+        this.self = self;
         this.noProgress = Progress.terminated(process, 0);
+        this.ownProgress = noProgress;
         this.unlinkedAt = now;
         this.lastProgressAt = now;
         this.lastReceivedAt = now;
@@ -118,8 +122,8 @@ final class RemoteProcess {
      * Returns the number up to which local messages were handled by the process and by the running processes whose
      * progress it forwards.
      */
-    long lastConfirmed(ProcessId self) {
-        return Math.max(progress(self).minHandled(), handledByRunning);
+    long lastConfirmed() {
+        return Math.max(ownProgress.minHandled(), handledByRunning);
     }
 
     boolean isJoined() {
@@ -129,6 +133,7 @@ final class RemoteProcess {
     void startAfter(Map<ProcessId, Long> numbers) {
         startingPoint = new HashMap<>();
         numbers.forEach((sender, last) -> startingPoint.put(sender, Progress.terminated(sender, last)));
+        ownProgress = progress(self);
         waitedFor = true;
     }
 
@@ -140,7 +145,7 @@ final class RemoteProcess {
      * Applies a digest. Returns the entries of the senders for which the process has delivered or handled more
      * messages.
      */
-    List<Progress> applyDigest(Digest digest, ProcessId self, long now) {
+    List<Progress> applyDigest(Digest digest, long now) {
         List<Progress> advanced = new ArrayList<>();
         boolean hasProgress = phase != digest.phase();
         lastDigestNumber = digest.number();
@@ -161,6 +166,7 @@ final class RemoteProcess {
             }
         }
         hasLostLink = lostLinks != 0;
+        ownProgress = progress(self);
         if (hasProgress) {
             lastProgressAt = now;
             waitedFor = true;
@@ -194,6 +200,11 @@ final class RemoteProcess {
     boolean isLinkedTo(ProcessId other) {
         Progress entry = progress.get(other);
         return entry != null && entry.isLinked();
+    }
+
+    /** Returns the progress of the process with the local messages, which each publish asks for. */
+    Progress ownProgress() {
+        return ownProgress;
     }
 
     /** Returns the progress of the process with a sender's messages. */

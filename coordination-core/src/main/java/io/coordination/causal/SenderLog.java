@@ -50,11 +50,7 @@ final class SenderLog {
     /** The value of the link change counter when {@link KnownProcesses#isLinkedToAll} last returned true. */
     long linkedToAllAt = -1;
 
-    /**
-     * The cached result of the last lookup of the sender. If the sender has left since, it is marked as not waited for.
-     */
-    @Nullable
-    RemoteProcess remote;
+    
 
     private final MessageBuffer messages = new MessageBuffer();
     private long forgotten;

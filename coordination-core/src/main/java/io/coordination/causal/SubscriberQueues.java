@@ -1,5 +1,7 @@
 package io.coordination.causal;
 
+import java.util.Comparator;
+import java.util.Collections;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.SubscriberQueue.Batch;
 import io.coordination.runtime.Stepper;
@@ -34,7 +36,9 @@ final class SubscriberQueues {
     private final HandlerCall handlerCall;
     private final Stepper stepper;
     private final ObjLongConsumer<List<SubscriberQueue.Delivery>> onHandled;
-    private final SortedMap<String, SubscriberQueue> byName = new TreeMap<>();
+    /** Sorted by name. */
+    private final List<SubscriberQueue> queues = new ArrayList<>();
+
     private final Map<String, List<SubscriberQueue>> byTopic = new HashMap<>();
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
     private boolean isClosed;
@@ -53,10 +57,12 @@ final class SubscriberQueues {
 
     SubscriberQueue add(Subscriber<?> subscriber) {
         SubscriberQueue queue = new SubscriberQueue(subscriber, handlerCall);
-        if (byName.putIfAbsent(subscriber.name(), queue) != null) {
+        int index = Collections.binarySearch(queues, queue, Comparator.comparing(each -> each.subscriber.name()));
+        if (index >= 0) {
             throw new IllegalArgumentException(
                     "A subscriber named \"" + subscriber.name() + "\" already exists. Choose a different name.");
         }
+        queues.add(-index - 1, queue);
         byTopic.computeIfAbsent(subscriber.topic(), topic -> new ArrayList<>()).add(queue);
         queue.withdrawType = handlerCall.payloads().messaging().declare(subscriber.topic(), subscriber.type());
         updateReaders(subscriber.topic());
@@ -64,15 +70,15 @@ final class SubscriberQueues {
     }
 
     private void updateReaders(String topic) {
-        List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
+        List<SubscriberQueue> ofTopic = byTopic.getOrDefault(topic, List.of());
         List<Type> types =
-                queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
-        queues.forEach(queue -> queue.reader = handlerCall.createReader(queue.subscriber, types));
+                ofTopic.stream().map(queue -> queue.subscriber.type()).distinct().toList();
+        ofTopic.forEach(queue -> queue.reader = handlerCall.createReader(queue.subscriber, types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */
     void remove(SubscriberQueue queue, long now) {
-        if (byName.remove(queue.subscriber.name(), queue)) {
+        if (queues.remove(queue)) {
             byTopic.getOrDefault(queue.subscriber.topic(), new ArrayList<>()).remove(queue);
             queue.withdrawType.run();
             updateReaders(queue.subscriber.topic());
@@ -91,30 +97,30 @@ final class SubscriberQueues {
 
     /** Ensures that later messages are handled after all earlier ones. */
     void addBarriers() {
-        byName.values().forEach(queue -> queue.addBarrier(() -> {}));
+        queues.forEach(queue -> queue.addBarrier(() -> {}));
     }
 
     /** Returns the queues of the subscribers that support state transfer. */
     List<SubscriberQueue> statefulQueues() {
-        return byName.values().stream()
+        return queues.stream()
                 .filter(queue -> queue.subscriber.transfer() != null)
                 .toList();
     }
 
     Set<Inbox> inboxes() {
-        return byName.values().stream()
+        return queues.stream()
                 .map(queue -> queue.subscriber.options().inbox())
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
     }
 
     List<SubscriberProgress> progress() {
-        return byName.values().stream().map(SubscriberQueue::progress).toList();
+        return queues.stream().map(SubscriberQueue::progress).toList();
     }
 
     /** Interrupts handlers that have timed out, and starts workers for the tasks that are ready. */
     void tick(long now) {
-        for (SubscriberQueue queue : byName.values()) {
+        for (SubscriberQueue queue : queues) {
             for (Batch batch : queue.running) {
                 if (batch.interruptAt <= now) {
                     interrupt(batch);
@@ -134,7 +140,7 @@ final class SubscriberQueues {
 
     long nextDeadline() {
         long nextDeadline = Alarm.NEVER;
-        for (SubscriberQueue queue : byName.values()) {
+        for (SubscriberQueue queue : queues) {
             nextDeadline = Math.min(nextDeadline, isClosed ? queue.interruptAt() : queue.nextDeadline());
         }
         return nextDeadline;
@@ -143,14 +149,14 @@ final class SubscriberQueues {
     /** Stops starting new tasks. The result completes when the running handlers have finished. */
     CompletionStage<@Nullable Void> finish() {
         isClosed = true;
-        byName.values().forEach(SubscriberQueue::stop);
+        queues.forEach(SubscriberQueue::stop);
         completeIfFinished();
         return finished;
     }
 
     /** Completes the future on another thread, because dependent code may block on the synchronizer. */
     private void completeIfFinished() {
-        if (isClosed && !finished.isDone() && byName.values().stream().allMatch(SubscriberQueues::isIdle)) {
+        if (isClosed && !finished.isDone() && queues.stream().allMatch(SubscriberQueues::isIdle)) {
             stepper.afterwards(() -> {
                 try {
                     workers.execute(() -> finished.complete(null));
@@ -173,7 +179,7 @@ final class SubscriberQueues {
     }
 
     void interruptAll() {
-        byName.values().forEach(queue -> queue.running.forEach(this::interrupt));
+        queues.forEach(queue -> queue.running.forEach(this::interrupt));
     }
 
     private void interrupt(Batch batch) {

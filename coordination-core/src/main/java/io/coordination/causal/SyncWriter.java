@@ -40,7 +40,7 @@ final class SyncWriter extends WireWriter {
     static final List<Phase> PHASES = List.of(Phase.JOINING, Phase.JOINED, Phase.RESYNCING, Phase.LEAVING);
 
     /** The typical length of a message without its payload. */
-    private static final int TYPICAL_OVERHEAD_BYTES = 128;
+    private static final int TYPICAL_OVERHEAD_BYTES = 48;
 
     private final ProcessId self;
 

@@ -57,7 +57,7 @@ final class Link {
     private final Duration maxClockDifference;
     final Handshake handshake;
     private final OutgoingFrames outgoing = new OutgoingFrames();
-    private final List<Frame.Message> messages = new ArrayList<>();
+    private List<Frame.Message> messages = new ArrayList<>();
     private LinkState state = LinkState.OPENING;
     private long deadline;
     private long nextPingAt;
@@ -107,9 +107,10 @@ final class Link {
         try {
             checkRateLimit(now);
             for (Frame encrypted : frames) {
-                for (Frame frame : cipher.decrypt(encrypted)) {
+                List<Frame> plain = cipher.decrypt(encrypted);
+                for (int i = 0; i < plain.size(); i++) {
                     lastReceivedAt = now.nanos();
-                    handleFrame(frame, now);
+                    handleFrame(plain.get(i), now);
                 }
             }
             dispatchMessages();
@@ -305,8 +306,8 @@ final class Link {
 
     private void dispatchMessages() {
         if (!messages.isEmpty()) {
-            listener.onMessages(List.copyOf(messages));
-            messages.clear();
+            listener.onMessages(messages);
+            messages = new ArrayList<>();
         }
     }
 }

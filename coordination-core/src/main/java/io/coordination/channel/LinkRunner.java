@@ -92,18 +92,25 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     boolean offer(Lane lane, Destination destination, Body body) {
+        Pipe target;
         lock.lock();
         try {
+            target = pipe;
             if (!link.offer(lane, destination, body)) {
                 return false;
-            } else if (writing) {
+            } else if (writing || target == null) {
                 // The write in progress starts the next write when it completes
                 return true;
             }
+            writing = true;
         } finally {
             lock.unlock();
         }
-        write();
+        if (lane == Lane.CONTROL) {
+            resumeWriting();
+        } else {
+            target.whenReady(this::resumeWriting);
+        }
         return true;
     }
 
@@ -199,12 +206,12 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
                 effects.run();
                 return;
             }
-            target.write(batch, this::onWriteCompleted);
+            target.write(batch, this::resumeWriting);
             hasWritten = true;
         }
     }
 
-    private void onWriteCompleted() {
+    private void resumeWriting() {
         lock.lock();
         try {
             writing = false;

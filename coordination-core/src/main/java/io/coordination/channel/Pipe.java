@@ -1,5 +1,6 @@
 package io.coordination.channel;
 
+import io.coordination.Internal;
 import java.util.List;
 
 /**
@@ -17,6 +18,17 @@ public interface Pipe {
      *     never called if the pipe breaks
      */
     void write(List<Frame> frames, Runnable written);
+
+    /**
+     * Runs a task that will write, on any thread. A pipe that has just written may run it a moment later, so that more
+     * frames share the write.
+     *
+     * @hidden
+     */
+    @Internal
+    default void whenReady(Runnable task) {
+        task.run();
+    }
 
     /** Closes the pipe after the frames currently being written, and notifies the listener. Idempotent. */
     void close();

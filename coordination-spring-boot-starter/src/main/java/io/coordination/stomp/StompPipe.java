@@ -106,8 +106,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
             if (!isClient) {
                 recordAcceptance();
             }
-            boolean isBusy = System.nanoTime() - lastWriteAt < BATCHING_THRESHOLD_NANOS;
-            send(messages, isBusy ? () -> loop.execute(onWritten) : onWritten);
+            send(messages, isBusy() ? () -> loop.execute(onWritten) : onWritten);
             lastWriteAt = System.nanoTime();
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
@@ -116,6 +115,19 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
                 closeGracefully(reason, reason);
             }
         }
+    }
+
+    @Override
+    public void whenReady(Runnable task) {
+        if (isBusy()) {
+            loop.execute(task);
+        } else {
+            task.run();
+        }
+    }
+
+    private boolean isBusy() {
+        return System.nanoTime() - lastWriteAt < BATCHING_THRESHOLD_NANOS;
     }
 
     /**

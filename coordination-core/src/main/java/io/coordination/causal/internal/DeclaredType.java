@@ -64,12 +64,14 @@ public final class DeclaredType {
 
     @Nullable
     Mismatch findMismatch(Map<String, String> headers) {
+        String classes = headers.get(ClassesHeader.NAME);
+        if (classes == null) {
+            return null;
+        }
         if (byHeader.size() > MAX_KNOWN_HEADERS) {
             byHeader.clear();
         }
-        return byHeader.computeIfAbsent(
-                        headers.getOrDefault(ClassesHeader.NAME, ""),
-                        header -> compare(shape, "", ClassesHeader.read(header)))
+        return byHeader.computeIfAbsent(classes, header -> compare(shape, "", ClassesHeader.read(header)))
                 .orElse(null);
     }
 

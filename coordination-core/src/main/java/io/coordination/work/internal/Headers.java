@@ -30,12 +30,12 @@ public final class Headers extends AbstractMap<String, String> {
 
     private static final int MAX_NAME_LENGTH = 128;
 
-    private final Map<String, String> values;
+    private final SortedMap<String, String> values;
     private final int bytes;
     private final boolean isRequired;
 
     private Headers(SortedMap<String, String> values, boolean isRequired) {
-        this.values = Collections.unmodifiableMap(values);
+        this.values = values;
         this.bytes = requireWithinLimits(values, true) + requireWithinLimits(values, false);
         this.isRequired = isRequired;
     }
@@ -217,8 +217,13 @@ public final class Headers extends AbstractMap<String, String> {
     }
 
     @Override
+    public boolean containsKey(Object name) {
+        return get(name) != null;
+    }
+
+    @Override
     public Set<Map.Entry<String, String>> entrySet() {
-        return values.entrySet();
+        return Collections.unmodifiableMap(values).entrySet();
     }
 
     /** Safe for a log, whatever the values contain. */
