@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DurablePublisher {
 
     private final DurableMessages sender;
+    private final @Nullable MessageLog log;
     private final Supplier<@Nullable List<ProcessId>> receivers;
     private final Transactions transactions;
     private final Observers<MessageObserver> observers;
@@ -30,11 +31,13 @@ final class DurablePublisher {
     /** @param receivers supplies the other processes that a broadcast would reach, or null while some may be unknown */
     DurablePublisher(
             DurableMessages sender,
+            @Nullable MessageLog log,
             Supplier<@Nullable List<ProcessId>> receivers,
             Transactions transactions,
             RefusalFactory refusalFactory,
             long maxBytes) {
         this.sender = sender;
+        this.log = log;
         this.receivers = receivers;
         this.transactions = transactions;
         this.observers = refusalFactory.observers();
@@ -42,7 +45,7 @@ final class DurablePublisher {
     }
 
     CompletionStage<MessageId> publish(String topic, Body payload, PublishOptions options) {
-        if (!(sender.outbox instanceof MessageLog log) || !log.exists()) {
+        if (log == null || !log.exists()) {
             return store(new PendingMessage(topic, payload, options, sender.queue.capacity), this::addToOutbox);
         }
         return needsBroadcast(log, topic)

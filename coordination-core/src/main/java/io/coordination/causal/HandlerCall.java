@@ -28,8 +28,6 @@ record HandlerCall(
         Observers<MessageObserver> observers,
         TimeSource time) {
 
-    
-
     PayloadReader createReader(Subscriber<?> subscriber, List<Type> topicTypes) {
         return new PayloadReader(subscriber, topicTypes, payloads.codec(), payloads.messaging());
     }
@@ -101,7 +99,7 @@ record HandlerCall(
         boolean isInternal = subscriber.type() == Body.class || subscriber.type() == Envelope.class;
         WorkContext context =
                 isInternal ? WorkContext.NONE : payloads.messaging().context();
-        
+
         new RunningListener(subscriber.name(), stableId).enter();
 
         try {
@@ -117,7 +115,6 @@ record HandlerCall(
             return failure;
         } finally {
             RunningListener.leave();
-            
         }
     }
 
@@ -137,7 +134,9 @@ record HandlerCall(
 
     private void handleAsDeadLetter(
             Subscriber<?> subscriber,
-            Published message, Body content, int attempts,
+            Published message,
+            Body content,
+            int attempts,
             Throwable cause,
             Stopwatch stopwatch) {
         // Copy the payload, because dead letters are retained for a long time

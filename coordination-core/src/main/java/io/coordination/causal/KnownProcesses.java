@@ -4,11 +4,9 @@ import io.coordination.ProcessId;
 import io.coordination.causal.SyncMessage.Presence;
 import io.coordination.causal.SyncMessage.Progress;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +57,7 @@ final class KnownProcesses {
 
     private void addLog(SenderLog log) {
         logs.put(log.sender, log);
-        
+
         lastSender = null;
     }
 
@@ -127,7 +125,7 @@ final class KnownProcesses {
     /** Removes a sender that has left and whose messages all processes have handled. */
     void markDeparted(SenderLog log) {
         logs.remove(log.sender);
-        
+
         lastSender = null;
         nameBytes -= 3 * log.sender.nodeId().length();
         departed.put(log.sender, log.delivered());
@@ -159,8 +157,6 @@ final class KnownProcesses {
         }
         return known;
     }
-
-    
 
     boolean isLinked(ProcessId process) {
         RemoteProcess remote = remotes.get(process);

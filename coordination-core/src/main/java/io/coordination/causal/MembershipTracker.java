@@ -5,7 +5,6 @@ import io.coordination.causal.MessageObserver.MemberLeft;
 import io.coordination.causal.MessageObserver.MemberLeft.Reason;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.time.Alarm;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -114,7 +114,10 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
 
     private boolean isFirstRelay(ProcessId sender, RemoteProcess target) {
         for (RemoteProcess other : processes.remotes.values()) {
-            if (other.process.compareTo(processes.self) < 0 && other.linked && other.isLinkedTo(sender) && target.isLinkedTo(other.process)) {
+            if (other.process.compareTo(processes.self) < 0
+                    && other.linked
+                    && other.isLinkedTo(sender)
+                    && target.isLinkedTo(other.process)) {
                 return false;
             }
         }

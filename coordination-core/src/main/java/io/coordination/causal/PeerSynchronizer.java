@@ -50,7 +50,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     PeerSynchronizer(SynchronizerBuilder builder) {
         channel = builder.channel;
-        log = builder.outbox instanceof MessageLog messageLog ? messageLog : null;
+        log = builder.log;
         observers = builder.allObservers();
         refusalFactory = new RefusalFactory(observers);
         serializer = new PayloadSerializer(builder.codec, refusalFactory, builder.messaging);

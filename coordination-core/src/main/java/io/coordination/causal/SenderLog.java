@@ -50,8 +50,6 @@ final class SenderLog {
     /** The value of the link change counter when {@link KnownProcesses#isLinkedToAll} last returned true. */
     long linkedToAllAt = -1;
 
-    
-
     private final MessageBuffer messages = new MessageBuffer();
     private long forgotten;
     private long trimmed;

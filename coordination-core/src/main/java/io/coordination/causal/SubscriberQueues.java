@@ -1,20 +1,18 @@
 package io.coordination.causal;
 
-import java.util.Comparator;
-import java.util.Collections;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.SubscriberQueue.Batch;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -71,8 +69,10 @@ final class SubscriberQueues {
 
     private void updateReaders(String topic) {
         List<SubscriberQueue> ofTopic = byTopic.getOrDefault(topic, List.of());
-        List<Type> types =
-                ofTopic.stream().map(queue -> queue.subscriber.type()).distinct().toList();
+        List<Type> types = ofTopic.stream()
+                .map(queue -> queue.subscriber.type())
+                .distinct()
+                .toList();
         ofTopic.forEach(queue -> queue.reader = handlerCall.createReader(queue.subscriber, types));
     }
 

@@ -3,6 +3,7 @@ package io.coordination.causal;
 import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.Transactions;
+import io.coordination.causal.internal.MessageLog;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
@@ -60,6 +61,9 @@ public final class SynchronizerBuilder {
 
     @Nullable
     Outbox outbox;
+
+    @Nullable
+    MessageLog log;
 
     @Nullable
     DistributedLockManager lockManager;
@@ -175,6 +179,7 @@ public final class SynchronizerBuilder {
      */
     public SynchronizerBuilder outbox(Outbox value, DistributedLockManager manager) {
         outbox = Objects.requireNonNull(value, "outbox");
+        log = value instanceof MessageLog withLog ? withLog : null;
         lockManager = Objects.requireNonNull(manager, "manager");
         return this;
     }

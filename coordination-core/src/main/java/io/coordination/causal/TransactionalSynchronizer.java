@@ -71,11 +71,12 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
                     outbox,
                     builder.timeSource,
                     scheduler);
+            MessageLog log = builder.log;
             durablePublisher = new DurablePublisher(
-                    durableMessages, target::findReceivers, transactions, refusalFactory, maxUnhandledBytes);
+                    durableMessages, log, target::findReceivers, transactions, refusalFactory, maxUnhandledBytes);
             abandonedMessages =
                     new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
-            if (outbox instanceof MessageLog log) {
+            if (log != null) {
                 log.attach(new DelayedMessages(
                         this::isDurableTopic, payloadSerializer, durablePublisher, log, abandonedMessages));
             }

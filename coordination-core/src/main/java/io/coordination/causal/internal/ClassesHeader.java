@@ -73,11 +73,13 @@ public final class ClassesHeader {
 
     /** Returns null for a class that has a name, or that a listener declares to get every value. */
     static @Nullable String kindOf(Class<?> type) {
-        return Stream.of(String.class, Number.class, Boolean.class, UUID.class, Temporal.class, List.class)
-                .filter(kind -> kind.isAssignableFrom(type) && type.getName().startsWith("java."))
-                .map(kind -> KIND + kind.getSimpleName())
-                .findFirst()
-                .orElse(null);
+        for (Class<?> kind :
+                List.of(String.class, Number.class, Boolean.class, UUID.class, Temporal.class, List.class)) {
+            if (kind.isAssignableFrom(type) && type.getName().startsWith("java.")) {
+                return KIND + kind.getSimpleName();
+            }
+        }
+        return null;
     }
 
     static boolean hasChosenName(Class<?> type) {

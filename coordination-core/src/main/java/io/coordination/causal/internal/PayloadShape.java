@@ -7,6 +7,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -157,11 +158,13 @@ public final class PayloadShape {
 
     /** Returns the named classes and interfaces that all values in this place have, the most specific first. */
     List<Class<?>> commonTypes() {
-        return classes.stream()
-                .limit(1)
-                .flatMap(first -> TypeNames.namedSupertypes(first).stream())
-                .filter(candidate -> classes.stream().allMatch(candidate::isAssignableFrom))
-                .toList();
+        if (classes.isEmpty()) {
+            return List.of();
+        }
+        List<Class<?>> common =
+                new ArrayList<>(TypeNames.namedSupertypes(classes.iterator().next()));
+        classes.forEach(type -> common.removeIf(candidate -> !candidate.isAssignableFrom(type)));
+        return common;
     }
 
     /** Returns the type that a listener would declare, with {@code Object} wherever no named type fits all values. */

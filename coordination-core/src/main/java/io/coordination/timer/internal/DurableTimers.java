@@ -9,14 +9,17 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the application's calls, and passes them to the {@link TimerService}. */
 public final class DurableTimers implements Timers {
 
     private final Supplier<TimerService> services;
     private final TimeSource clock;
+    private volatile @Nullable TimerService known;
 
     /** @param services supplies the service, or throws an exception that says why there is none */
     public DurableTimers(Supplier<TimerService> services, TimeSource clock) {
@@ -53,7 +56,8 @@ public final class DurableTimers implements Timers {
     }
 
     private TimerService serviceFor(TimerName name) {
-        TimerService service = services.get();
+        TimerService service = Objects.requireNonNullElseGet(known, services);
+        known = service;
         if (!service.topics.publisher().isDurable(name.topic())) {
             throw new IllegalArgumentException("The " + name + " cannot be used, because its topic is not durable."
                     + " Set coordination.messages.topics[" + LogText.of(name.topic())

@@ -69,11 +69,15 @@ public final class Headers extends AbstractMap<String, String> {
 
     /** Returns a copy without the library's own headers. */
     public Headers withoutOwn() {
-        if (values.isEmpty() || values.keySet().stream().noneMatch(Headers::isOwn)) {
+        if (values.isEmpty()) {
             return this;
         }
-        SortedMap<String, String> kept = new TreeMap<>(values);
-        kept.keySet().removeIf(Headers::isOwn);
+        SortedMap<String, String> kept = new TreeMap<>();
+        values.forEach((name, value) -> {
+            if (!isOwn(name)) {
+                kept.put(name, value);
+            }
+        });
         return kept.isEmpty() ? NONE : new Headers(kept, isRequired);
     }
 

@@ -1,6 +1,9 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.ContextPropagator;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.channel.PeerChannel;
+import io.coordination.election.InstanceCoordinator;
 import io.coordination.journal.DurableOperations;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
@@ -11,6 +14,7 @@ import io.coordination.spring.internal.lifecycle.ApplicationEvents;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.ThreadCleanup;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.ExpectedUse;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
@@ -22,6 +26,7 @@ import io.coordination.time.TimeSource;
 import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.springframework.beans.factory.BeanFactory;
@@ -80,8 +85,18 @@ final class CommonConfiguration {
     }
 
     @Bean
-    LinkRuntime coordinationLinkRuntime(CoordinationProperties properties, ConfigurableListableBeanFactory beans) {
-        return new LinkRuntime(properties, beans);
+    LinkRuntime coordinationLinkRuntime(
+            CoordinationProperties properties,
+            ConfigurableListableBeanFactory beans,
+            Environment environment,
+            ObjectProvider<PeerChannel> channel,
+            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
+            ObjectProvider<InstanceCoordinator> coordinators) {
+        return new LinkRuntime(
+                () -> new ExpectedUse(beans, environment).needsLinks(properties),
+                UsedBeans.of(beans),
+                channel,
+                List.of(synchronizers, coordinators));
     }
 
     @Bean

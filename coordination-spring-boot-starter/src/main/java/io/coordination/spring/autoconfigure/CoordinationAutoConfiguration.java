@@ -20,7 +20,6 @@ import io.coordination.spring.autoconfigure.CoordinationProperties.Store;
 import io.coordination.spring.autoconfigure.internal.startup.CoordinationFailureAnalyzer;
 import io.coordination.spring.autoconfigure.internal.startup.SpringVersions;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
-import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
 import io.coordination.spring.internal.lock.LockRuntime;
@@ -219,8 +218,8 @@ public final class CoordinationAutoConfiguration {
     }
 
     @Bean
-    LockRuntime coordinationLockRuntime(DistributedLockManager locks, LinkRuntime links, ListableBeanFactory beans) {
-        return new LockRuntime(locks, links.gate, beans);
+    LockRuntime coordinationLockRuntime(DistributedLockManager locks) {
+        return new LockRuntime(locks);
     }
 
     @Bean

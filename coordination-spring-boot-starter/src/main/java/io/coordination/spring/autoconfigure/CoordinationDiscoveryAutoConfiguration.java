@@ -10,6 +10,7 @@ import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.link.ClusterName;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
@@ -84,6 +85,17 @@ public final class CoordinationDiscoveryAutoConfiguration {
                 Workers.onDemand("coordination-discovery"));
         channel.set(discovery.channel());
         return discovery;
+    }
+
+    @Bean
+    FeatureRuntime coordinationChannelRuntime(
+            CoordinationProperties properties,
+            ObjectProvider<SslBundles> bundles,
+            LinkRuntime links,
+            ObjectProvider<Discovery> discovery,
+            NodeIdClaim claim) {
+        Links.validate(properties.peers(), bundles);
+        return links.discovered(discovery::getObject, claim);
     }
 
     /** Any use of this bean opens the links. */

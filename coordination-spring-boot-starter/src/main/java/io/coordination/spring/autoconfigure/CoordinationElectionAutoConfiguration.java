@@ -1,6 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.annotation.LeaderOnly;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.VectorClock;
 import io.coordination.election.CoordinatorBuilder;
@@ -8,11 +7,12 @@ import io.coordination.election.ElectionObserver;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.LeadershipListener;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.election.ElectionRuntime;
+import io.coordination.spring.internal.link.ExpectedUse;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
+import io.coordination.spring.internal.store.MissingStore;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.Optional;
@@ -59,10 +59,7 @@ public final class CoordinationElectionAutoConfiguration {
         Optional.ofNullable(Links.findChannel(beans)).ifPresent(builder::channel);
         observers.orderedStream().forEach(builder::observer);
         // A bean may ask for its group while it is being created
-        return runtime.build(
-                builder,
-                AnnotationIndex.annotationsInBeans(beans, LeaderOnly.class)
-                        .map(annotation -> environment.resolvePlaceholders(annotation.group())));
+        return runtime.build(builder, new ExpectedUse(beans, environment).leaderGroups());
     }
 
     /** Returns the system load as a percentage of all processors, or -1 if it is unknown. */
@@ -79,13 +76,13 @@ public final class CoordinationElectionAutoConfiguration {
             ObjectProvider<LeadershipListener> listeners,
             ApplicationEventPublisher publisher,
             LinkRuntime links,
-            ConfigurableListableBeanFactory beans) {
+            ObjectProvider<MissingStore> missingStore) {
         return new ElectionRuntime(
                 properties.election().groups().keySet(),
                 SingletonSupplier.of(coordinators::getObject)::obtain,
                 listeners,
                 publisher,
                 links.gate,
-                beans);
+                missingStore);
     }
 }

@@ -8,7 +8,9 @@ import io.coordination.causal.MessageObserver;
 import io.coordination.causal.Outbox;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Publishing;
+import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
@@ -19,6 +21,8 @@ import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.ExpectedUse;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
@@ -28,6 +32,7 @@ import io.coordination.spring.internal.message.StoredTopics;
 import io.coordination.spring.internal.properties.TopicSettings;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
+import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.message.JsonPayloadCodec;
@@ -35,7 +40,9 @@ import io.coordination.spring.message.PlainPayloadCodec;
 import io.coordination.spring.message.ReactiveMessages;
 import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -55,6 +62,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Auto-configuration for messages between instances: the synchronizer, its subscribers and the payload codec. */
@@ -89,6 +97,7 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<Outbox> outbox,
             ObjectProvider<DurableTopics> durableTopics,
             ObjectProvider<DistributedLockManager> locks,
+            ObjectProvider<MissingStore> missingStore,
             Environment environment) {
         SynchronizerBuilder builder = new SynchronizerBuilder(localInstance.id(), codec)
                 .settings(properties.messages().settings())
@@ -125,7 +134,9 @@ public final class CoordinationMessagesAutoConfiguration {
         }
         observers.orderedStream().forEach(builder::observer);
         return runtime.build(
-                builder, broadcast -> durable == null ? broadcast : durable.around(broadcast, keptDeadLetters));
+                builder,
+                broadcast -> durable == null ? broadcast : durable.around(broadcast, keptDeadLetters),
+                missingStore.getIfAvailable());
     }
 
     @Bean
@@ -134,8 +145,33 @@ public final class CoordinationMessagesAutoConfiguration {
             TypePolicy typePolicy,
             WorkContext work,
             LinkRuntime links,
+            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
+            ObjectProvider<Subscriber<?>> subscribers,
+            ObjectProvider<PayloadCodec> codec,
+            ObjectProvider<DurableTopics> durable,
+            ObjectProvider<StoredTopics> stored,
+            ObjectProvider<LocalInstance> instance,
+            ObjectProvider<Channel> channels,
             ConfigurableApplicationContext context) {
-        MessageRuntime runtime = new MessageRuntime(properties, typePolicy, work, links.gate, context);
+        Environment environment = context.getEnvironment();
+        List<String> expectedTopics = context.containsBeanDefinition("coordinationDurableTopics")
+                ? new ExpectedUse(context.getBeanFactory(), environment).durableTopics()
+                : List.of();
+        // Spring's transactions are an optional library, so they cannot be a parameter
+        BooleanSupplier hasManager =
+                () -> context.getBeanProvider(PlatformTransactionManager.class).getIfUnique() != null;
+        MessageRuntime.Parts parts = new MessageRuntime.Parts(
+                synchronizers,
+                subscribers,
+                codec,
+                durable,
+                stored,
+                instance,
+                channels,
+                hasManager,
+                UsedBeans.of(context));
+        MessageRuntime runtime = new MessageRuntime(
+                properties, environment, new Messaging(typePolicy, work), links.gate, expectedTopics, parts);
         requireAutoConfiguredSynchronizer(runtime.publishing(), context);
         return runtime;
     }

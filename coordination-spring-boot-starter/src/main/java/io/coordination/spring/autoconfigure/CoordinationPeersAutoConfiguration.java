@@ -13,6 +13,8 @@ import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.spring.actuate.PeerStatus;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
 import io.coordination.spring.internal.lifecycle.ApplicationEvents;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
+import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.PeerReadiness;
@@ -107,6 +109,11 @@ public final class CoordinationPeersAutoConfiguration {
             builder.tokenCeiling(instance.directory());
         }
         return builder.build();
+    }
+
+    @Bean
+    FeatureRuntime coordinationChannelRuntime(LinkRuntime links, ObjectProvider<PeerLeaseStore> store) {
+        return links.listed(store);
     }
 
     @Bean

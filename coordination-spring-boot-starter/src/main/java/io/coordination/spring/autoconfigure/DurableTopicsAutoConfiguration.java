@@ -36,7 +36,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -59,7 +58,6 @@ import org.springframework.util.function.SingletonSupplier;
 })
 @Conditional(JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class)
 @ConditionalOnSingleCandidate(JdbcOutbox.class)
-@EnableConfigurationProperties(CoordinationProperties.class)
 @Import({CommonConfiguration.class, DataSources.class})
 public final class DurableTopicsAutoConfiguration {
 

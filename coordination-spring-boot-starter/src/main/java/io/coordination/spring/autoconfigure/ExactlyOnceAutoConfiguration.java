@@ -1,10 +1,15 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.causal.Inbox;
+import io.coordination.causal.Outbox;
 import io.coordination.jdbc.JdbcInbox;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.message.InboxRuntime;
 import io.coordination.spring.internal.message.MessageRuntime;
+import io.coordination.spring.internal.store.TableInitializerBean;
+import java.util.Objects;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -27,7 +32,13 @@ public final class ExactlyOnceAutoConfiguration {
             MessageRuntime messages,
             CoordinationProperties properties,
             LocalInstance instance,
-            ApplicationContext context) {
-        return new InboxRuntime(messages, properties, instance, context);
+            ApplicationContext context,
+            ObjectProvider<Inbox> inboxes,
+            ObjectProvider<Outbox> outbox,
+            ObjectProvider<TableInitializerBean> tables) {
+        String application = Objects.requireNonNullElse(
+                properties.jdbc().application(), context.getEnvironment().getProperty("spring.application.name", ""));
+        return new InboxRuntime(
+                messages, properties, instance, application, UsedBeans.of(context), inboxes, outbox, tables);
     }
 }

@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -41,7 +40,6 @@ import org.springframework.util.function.SingletonSupplier;
     TransactionSynchronizationManager.class,
     DataSourceScriptDatabaseInitializer.class
 })
-@EnableConfigurationProperties(CoordinationProperties.class)
 @Import({CommonConfiguration.class, DataSources.class, DatabaseInitializationDependencyConfigurer.class})
 public final class JdbcFencingAutoConfiguration {
 

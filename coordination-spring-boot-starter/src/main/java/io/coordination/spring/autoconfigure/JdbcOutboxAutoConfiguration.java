@@ -6,8 +6,8 @@ import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
+import io.coordination.spring.internal.link.ExpectedUse;
 import io.coordination.spring.internal.link.LocalInstance;
-import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.properties.Setting;
 import io.coordination.spring.internal.properties.SettingOutcome;
 import io.coordination.spring.internal.store.DataSources;
@@ -28,7 +28,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -49,7 +48,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @Conditional({SingleDataSourceCondition.class, JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class})
 @ConditionalOnMissingBean(Outbox.class)
-@EnableConfigurationProperties(CoordinationProperties.class)
 @Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcOutboxAutoConfiguration {
 
@@ -110,13 +108,10 @@ public final class JdbcOutboxAutoConfiguration {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            ConditionOutcome members = super.getMatchOutcome(context, metadata);
-            return members.isMatch()
-                    ? members
-                    : SettingOutcome.neededByAny(
-                            context.getEnvironment(),
-                            Setting.of("coordination.messages.follow-durable-topics"),
-                            DURABLE_TOPIC);
+            ConditionOutcome settings = SettingOutcome.neededByAny(
+                    context.getEnvironment(), Setting.of("coordination.messages.follow-durable-topics"), DURABLE_TOPIC);
+            ConditionOutcome outcome = settings.isMatch() ? settings : super.getMatchOutcome(context, metadata);
+            return outcome.isMatch() ? outcome : settings;
         }
     }
 
@@ -130,7 +125,8 @@ public final class JdbcOutboxAutoConfiguration {
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             Environment environment = context.getEnvironment();
             boolean isMatch = DURABLE_TOPIC.matches(environment)
-                    || !MessageRuntime.findOnceTopics(Objects.requireNonNull(context.getBeanFactory()), environment)
+                    || !new ExpectedUse(Objects.requireNonNull(context.getBeanFactory()), environment)
+                            .durableTopics()
                             .isEmpty();
             return new ConditionOutcome(
                     isMatch,

@@ -124,6 +124,7 @@ public final class JobsAutoConfiguration {
     @Bean
     JobRuntime coordinationJobRuntime(
             JobRegistry jobs,
+            ObjectProvider<ProgrammaticJobs> programmatic,
             ObjectProvider<TaskDecorator> decorators,
             ApplicationContext context,
             Environment environment) {
@@ -138,7 +139,7 @@ public final class JobsAutoConfiguration {
                         ? binder.bind(awaitTermination + "-period", Duration.class)
                                 .orElse(Duration.ZERO)
                         : null);
-        return new JobRuntime(jobs, threads, context);
+        return new JobRuntime(jobs, threads, programmatic, context);
     }
 
     @Bean

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 /** A builder for the text of an SQL statement and its parameters. */
 public final class Sql {
 
-    private final StringBuilder text = new StringBuilder();
+    private final List<String> parts = new ArrayList<>();
     private final List<Object> values = new ArrayList<>();
 
     public Sql(String initialText, Object... parameters) {
@@ -34,13 +34,13 @@ public final class Sql {
     }
 
     public Sql add(String part, Object... parameters) {
-        text.append(part);
+        parts.add(part);
         values.addAll(Arrays.asList(parameters));
         return this;
     }
 
     public Sql add(Sql part) {
-        text.append(part.text);
+        parts.addAll(part.parts);
         values.addAll(part.values);
         return this;
     }
@@ -56,7 +56,7 @@ public final class Sql {
     }
 
     public String text() {
-        return text.toString();
+        return String.join("", parts);
     }
 
     public Object[] values() {

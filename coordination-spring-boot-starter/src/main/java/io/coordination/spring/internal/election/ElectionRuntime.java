@@ -20,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -32,7 +31,7 @@ public final class ElectionRuntime implements FeatureRuntime {
     private final ObjectProvider<LeadershipListener> listeners;
     private final ApplicationEventPublisher publisher;
     private final StartGate links;
-    private final BeanFactory beans;
+    private final ObjectProvider<MissingStore> missingStore;
     private final Set<String> groupsWithEvents = ConcurrentHashMap.newKeySet();
     private volatile Consumer<String> joinListener = group -> {};
     private volatile boolean hasStarted;
@@ -47,13 +46,13 @@ public final class ElectionRuntime implements FeatureRuntime {
             ObjectProvider<LeadershipListener> listeners,
             ApplicationEventPublisher publisher,
             StartGate links,
-            BeanFactory beans) {
+            ObjectProvider<MissingStore> missingStore) {
         this.configuredGroups = configuredGroups;
         this.coordinator = coordinator;
         this.listeners = listeners;
         this.publisher = publisher;
         this.links = links;
-        this.beans = beans;
+        this.missingStore = missingStore;
     }
 
     public InstanceCoordinator build(CoordinatorBuilder builder, Stream<String> annotatedGroups) {
@@ -77,7 +76,7 @@ public final class ElectionRuntime implements FeatureRuntime {
     }
 
     private void requireJoinable(String group) {
-        if (MissingStore.isIn(beans)) {
+        if (missingStore.getIfAvailable() != null) {
             throw MissingStore.failure("The election group \"" + group + "\"");
         }
         if (!mayAdd(group)) {

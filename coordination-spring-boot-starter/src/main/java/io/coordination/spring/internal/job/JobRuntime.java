@@ -6,12 +6,14 @@ import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
 import java.time.Duration;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /** Starts the jobs. At a stop, it claims no further tick, waits for the running calls, and stores their outcomes. */
-public record JobRuntime(JobRegistry jobs, JobThreads threads, ApplicationContext context)
+public record JobRuntime(
+        JobRegistry jobs, JobThreads threads, ObjectProvider<ProgrammaticJobs> programmatic, ApplicationContext context)
         implements FeatureRuntime, ApplicationListener<ContextRefreshedEvent>, AutoCloseable {
 
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
@@ -34,7 +36,7 @@ public record JobRuntime(JobRegistry jobs, JobThreads threads, ApplicationContex
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {
         if (event.getApplicationContext().equals(context)) {
-            context.getBeanProvider(ProgrammaticJobs.class).ifAvailable(ProgrammaticJobs::start);
+            programmatic.ifAvailable(ProgrammaticJobs::start);
         }
     }
 

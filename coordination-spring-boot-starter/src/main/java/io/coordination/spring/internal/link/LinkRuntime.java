@@ -1,134 +1,69 @@
 package io.coordination.spring.internal.link;
 
-import io.coordination.annotation.CausalListener;
-import io.coordination.annotation.LeaderOnly;
-import io.coordination.causal.CrossInstanceSynchronizer;
-import io.coordination.causal.MessageObserver.MemberLeft;
-import io.coordination.causal.Subscriber;
-import io.coordination.channel.Channel;
-import io.coordination.channel.MemberChange;
 import io.coordination.channel.PeerChannel;
-import io.coordination.connection.ConnectionStateSynchronizer;
-import io.coordination.connection.ConnectionStatus;
 import io.coordination.discovery.Discovery;
-import io.coordination.election.InstanceCoordinator;
 import io.coordination.peer.PeerLeaseStore;
-import io.coordination.spring.autoconfigure.CoordinationProperties;
-import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.lifecycle.CoordinationLifecycle;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.lifecycle.StartGate;
-import java.lang.reflect.Method;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.event.EventListener;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Opens the links for the features that use them. A feature opens the {@link #gate} when a use is registered. Uses that
- * the properties or the bean definitions already show open it before the node id is chosen, which makes that id stable.
+ * Opens the links for the features that use them. A feature opens the {@link #gate} when a use is registered. An
+ * {@link ExpectedUse} opens it before the node id is chosen, which makes that id stable.
  */
 public final class LinkRuntime implements FeatureRuntime {
-
-    /** Beans of these types use the links without registering, unless they are those of the starter. */
-    private static final List<Class<?>> BEAN_TYPES = List.of(
-            Subscriber.class,
-            CrossInstanceSynchronizer.class,
-            InstanceCoordinator.class,
-            ConnectionStateSynchronizer.class,
-            Channel.class);
-
-    private static final Set<String> STARTER_BEANS = Set.of(
-            "coordinationSynchronizer",
-            "coordinationInstanceCoordinator",
-            "coordinationConnections",
-            "coordinationChannel");
-
-    private static final List<Class<?>> EVENT_TYPES =
-            List.of(MemberChange.class, MemberLeft.class, ConnectionStatus.class);
 
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(3);
 
     public final StartGate gate = new StartGate();
 
-    private final ConfigurableListableBeanFactory beans;
-    private final CoordinationProperties.Peers peers;
+    private final BooleanSupplier isExpected;
+    private final UsedBeans used;
+    private final ObjectProvider<PeerChannel> channel;
+    private final List<ObjectProvider<?>> receivers;
 
-    public LinkRuntime(CoordinationProperties properties, ConfigurableListableBeanFactory beans) {
-        this.beans = beans;
-        this.peers = properties.peers();
-        if (!properties.onDemand()
-                || !properties.peers().members().isEmpty()
-                || !properties.election().groups().isEmpty()
-                || !properties.messages().durableTopics().isEmpty()
-                || properties.websocket().spanInstances()
-                || !properties.caches().names().isEmpty()
-                || beans.containsBeanDefinition("coordinationPageEndpoint")
-                || hasUsingBean()) {
+    /** @param receivers the beans that must exist before the first message arrives */
+    public LinkRuntime(
+            BooleanSupplier isExpected,
+            UsedBeans used,
+            ObjectProvider<PeerChannel> channel,
+            List<ObjectProvider<?>> receivers) {
+        this.isExpected = isExpected;
+        this.used = used;
+        this.channel = channel;
+        this.receivers = receivers;
+        openIfExpected();
+    }
+
+    private void openIfExpected() {
+        if (!gate.isOpen() && isExpected.getAsBoolean()) {
             gate.open();
         }
     }
 
-    /** Looks at the beans again, whose real classes are known by now. */
     @Override
     public void register(Lifecycles lifecycles) {
-        if (!gate.isOpen() && hasUsingBean()) {
-            gate.open();
-        }
+        // The real classes of the beans are known by now
+        openIfExpected();
         lifecycles
                 .add("Instance", Phases.INSTANCE)
                 .ignoreTestPauses()
                 .onEveryStart(() -> findInstance().ifPresent(LocalInstance::resume))
                 .onPause(Lifecycles.immediately(() -> findInstance().ifPresent(LocalInstance::pause)));
-        if (beans.containsBeanDefinition("coordinationDiscovery")) {
-            Links.validate(peers, beans.getBeanProvider(SslBundles.class));
-            addDiscovery(
-                    lifecycles, beans.getBeanProvider(Discovery.class)::getObject, beans.getBean(NodeIdClaim.class));
-        } else if (beans.containsBeanDefinition("coordinationPeerGroup")) {
-            // These links close with their bean, after all locks have been released
-            addLinks(lifecycles, () -> {
-                PeerLeaseStore voter =
-                        beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
-                beans.getBeanProvider(PeerChannel.class).ifAvailable(PeerChannel::start);
-                Optional.ofNullable(voter).ifPresent(PeerLeaseStore::start);
-            });
-        }
     }
 
-    /** Does not create a lazy bean. */
     private Optional<LocalInstance> findInstance() {
-        return Optional.ofNullable((LocalInstance) beans.getSingleton("coordinationOwnProcess"));
-    }
-
-    private boolean hasUsingBean() {
-        for (Class<?> type : BEAN_TYPES) {
-            for (String name : beans.getBeanNamesForType(type, true, false)) {
-                if (!STARTER_BEANS.contains(name)) {
-                    return true;
-                }
-            }
-        }
-        return AnnotationIndex.findInBeans(beans, List.of(CausalListener.class, LeaderOnly.class, EventListener.class))
-                .stream()
-                .anyMatch(LinkRuntime::usesLinks);
-    }
-
-    private static boolean usesLinks(Method method) {
-        EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
-        return listener == null
-                || AnnotationIndex.isPresent(method, List.of(LeaderOnly.class))
-                || Stream.concat(Stream.of(method.getParameterTypes()), Stream.of(listener.classes()))
-                        .anyMatch(EVENT_TYPES::contains);
+        return Optional.ofNullable(used.find(LocalInstance.class));
     }
 
     /**
@@ -136,7 +71,7 @@ public final class LinkRuntime implements FeatureRuntime {
      * created. Closes them and the port while the context is stopped, as a checkpoint requires.
      */
     private CoordinationLifecycle addLinks(Lifecycles lifecycles, Runnable open) {
-        ObjectProvider<PeerChannel> channel = beans.getBeanProvider(PeerChannel.class);
+
         lifecycles
                 .add("Port", Phases.SOCKETS)
                 .behind(gate)
@@ -145,15 +80,24 @@ public final class LinkRuntime implements FeatureRuntime {
                 .onPause(Lifecycles.immediately(() -> channel.ifAvailable(PeerChannel::suspend)));
         return lifecycles.add("Peer", Phases.PEERS).behind(gate).onFirstStart(() -> {
             channel.forEach(Objects::requireNonNull);
-            beans.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
-            beans.getBeanProvider(InstanceCoordinator.class).forEach(Objects::requireNonNull);
+            receivers.forEach(beans -> beans.forEach(Objects::requireNonNull));
             open.run();
         });
     }
 
-    /** Like {@link #addLinks}, for instances that register in the store. */
-    private void addDiscovery(Lifecycles lifecycles, Supplier<Discovery> discovery, NodeIdClaim claim) {
-        addLinks(lifecycles, () -> discovery.get().channel().start())
+    /** Returns the runtime of links to listed instances. They close with their bean, after all locks have been released. */
+    public FeatureRuntime listed(ObjectProvider<PeerLeaseStore> store) {
+        return lifecycles -> addLinks(lifecycles, () -> {
+            PeerLeaseStore voter = store.getIfAvailable();
+            channel.ifAvailable(PeerChannel::start);
+            Optional.ofNullable(voter).ifPresent(PeerLeaseStore::start);
+        });
+    }
+
+    /** Returns the runtime of links to instances that register in the store. */
+    public FeatureRuntime discovered(Supplier<Discovery> discovery, NodeIdClaim claim) {
+        return lifecycles -> addLinks(
+                        lifecycles, () -> discovery.get().channel().start())
                 .onEveryStart(() -> {
                     Lifecycles.atMost(STORE_TIMEOUT, discovery.get().register()).join();
                     // The registration protects the node id from now on

@@ -1,61 +1,24 @@
 package io.coordination.spring.internal.lock;
 
-import io.coordination.channel.Channel;
-import io.coordination.deadlock.DeadlockDetector;
 import io.coordination.lock.Acquisition;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseState;
-import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockStatus;
-import io.coordination.lock.LongWaits;
 import io.coordination.runtime.RunningBody;
-import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.internal.annotation.ProxyMethod;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.lifecycle.ShutdownAwaiter;
-import io.coordination.spring.internal.lifecycle.StartGate;
-import io.coordination.spring.permits.PermitLimits;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.springframework.beans.factory.ListableBeanFactory;
 
-/** Checks the locks against those of linked instances, and lets their work end before the application closes. */
-public record LockRuntime(DistributedLockManager locks, StartGate links, ListableBeanFactory beans)
-        implements FeatureRuntime {
+/** Lets the work under locks end before the application closes. */
+public record LockRuntime(DistributedLockManager locks) implements FeatureRuntime {
 
     @Override
     public void register(Lifecycles lifecycles) {
         lifecycles.add("LockManager", Phases.LOCKS).onClose(() -> whenLocksReleased(lifecycles.shutdown));
-        if (beans.containsBeanDefinition("coordinationDeadlockDetector")) {
-            // Each instance in a deadlock has a long wait, so all of them open their links
-            findLongWaits().ifPresent(waits -> {
-                waits.addListener(links::open);
-                if (!waits.list().isEmpty()) {
-                    links.open();
-                }
-            });
-        }
-        lifecycles.add("LockChecks", Phases.RECEIVERS).behind(links).onFirstStart(() -> {
-            beans.getBeanProvider(DeadlockDetector.class).getIfAvailable();
-            if (beans.containsBeanDefinition("coordinationPermitLimits") && isShared()) {
-                beans.getBean(PermitLimits.class).compareWithPeers(beans.getBean(Channel.class));
-            }
-        });
-    }
-
-    public Optional<LongWaits> findLongWaits() {
-        // An application aspect may have wrapped the manager in a proxy
-        Object own = Objects.requireNonNull(ProxyMethod.getUltimateTarget(beans.getBean("coordinationLockManager")));
-        return isShared() ? LockManagerBuilder.findLongWaits((DistributedLockManager) own) : Optional.empty();
-    }
-
-    /** With the local store, the same resource is a different lock on each instance. */
-    private boolean isShared() {
-        return !beans.getBean(CoordinationNode.class).store().equals("local");
     }
 
     /**

@@ -7,39 +7,67 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.channel.Body;
+import io.coordination.spring.internal.lifecycle.StartGate;
+import io.coordination.spring.internal.store.MissingStore;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the configuration to the application's calls. The starter's own messages have the type {@link Body}, and pass
- * unchanged.
+ * The synchronizer that the application gets. It applies the configuration, and opens the links on their first use.
+ * The starter's own messages have the type {@link Body}, and need neither options nor a store.
  *
  * @param isConfigured whether a subscriber already has its final options
- * @param requireStore throws if the application has no store
+ * @param links null if they start with the application
+ * @param isJoining whether this instance has yet to join the others for the first time
  */
 record ConfiguredSynchronizer(
         CrossInstanceSynchronizer target,
         SubscriberDefaults defaults,
         Predicate<Subscriber<?>> isConfigured,
-        Runnable requireStore)
+        @Nullable MissingStore missingStore,
+        @Nullable StartGate links,
+        BooleanSupplier isJoining)
         implements CrossInstanceSynchronizer {
 
+    /** Does not wait for the links. A message is sent once this instance has joined, if its publisher allows any wait. */
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
         if (!(payload instanceof Body)) {
-            requireStore.run();
+            requireStore();
         }
-        return target.publish(topic, payload, options);
+        if (links == null) {
+            return target.publish(topic, payload, options);
+        }
+        links.open();
+        boolean wouldBeRefused = options.waitAtMost().isZero() && isJoining.getAsBoolean();
+        return target.publish(topic, payload, wouldBeRefused ? options.withWaitAtMost(Duration.ofNanos(1)) : options);
     }
 
+    /** Waits for the links, because the subscriber must get each message that is published after this call. */
     @Override
     public Subscription subscribe(Subscriber<?> subscriber) {
-        if (subscriber.type() == Body.class) {
-            return target.subscribe(subscriber);
+        boolean isOwn = subscriber.type() == Body.class;
+        if (!isOwn) {
+            requireStore();
         }
-        requireStore.run();
-        return target.subscribe(isConfigured.test(subscriber) ? subscriber : defaults.applyTo(subscriber));
+        Subscriber<?> configured = isOwn || isConfigured.test(subscriber) ? subscriber : defaults.applyTo(subscriber);
+        awaitLinks();
+        return target.subscribe(configured);
+    }
+
+    private void requireStore() {
+        if (missingStore != null) {
+            throw MissingStore.failure("A message");
+        }
+    }
+
+    private void awaitLinks() {
+        if (links != null) {
+            links.openAndAwait();
+        }
     }
 
     @Override
@@ -49,6 +77,7 @@ record ConfiguredSynchronizer(
 
     @Override
     public void start() {
+        awaitLinks();
         target.start();
     }
 

@@ -17,14 +17,20 @@ import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.store.TableInitializerBean;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.ApplicationContext;
+import org.springframework.beans.factory.ObjectProvider;
 
 /** Cleans up the inbox of {@code exactlyOnce} listeners, and warns if the application will have several node ids. */
 public record InboxRuntime(
-        MessageRuntime messages, CoordinationProperties properties, LocalInstance instance, ApplicationContext beans)
+        MessageRuntime messages,
+        CoordinationProperties properties,
+        LocalInstance instance,
+        String application,
+        UsedBeans used,
+        ObjectProvider<Inbox> inboxes,
+        ObjectProvider<Outbox> outbox,
+        ObjectProvider<TableInitializerBean> tables)
         implements FeatureRuntime {
 
     /** Each listener has its own logger, so that users can turn off the warning where this behavior is intended. */
@@ -33,12 +39,9 @@ public record InboxRuntime(
     /** Starts after messaging, when all listeners are known. Stops after it, because they use the inbox until then. */
     @Override
     public void register(Lifecycles lifecycles) {
-        StartGate firstUse = UsedBeans.of(beans).gateFor(Inbox.class);
-        InboxSweeper sweeper = new InboxSweeper(
-                this::createCleanups,
-                beans.getBeanProvider(Outbox.class)::getIfUnique,
-                instance.time(),
-                instance.maintenance());
+        StartGate firstUse = used.gateFor(Inbox.class);
+        InboxSweeper sweeper =
+                new InboxSweeper(this::createCleanups, outbox::getIfUnique, instance.time(), instance.maintenance());
         lifecycles.add("ExactlyOnce", Phases.MESSAGES + 1).behind(firstUse).onFirstStart(() -> {
             List<Subscriber<?>> listeners = messages.getSubscribersWithInbox();
             listeners.forEach(this::warnAbout);
@@ -48,10 +51,8 @@ public record InboxRuntime(
     }
 
     private List<InboxCleanup> createCleanups() {
-        String application = Objects.requireNonNullElseGet(
-                properties.jdbc().application(),
-                () -> beans.getEnvironment().getProperty("spring.application.name", ""));
-        return beans.getBeanProvider(Inbox.class).stream()
+
+        return inboxes.stream()
                 .filter(JdbcInbox.class::isInstance)
                 .map(inbox -> new InboxCleanup(
                         (JdbcInbox) inbox, application, instance.cluster(), instance.id(), this::members))
@@ -59,7 +60,7 @@ public record InboxRuntime(
     }
 
     private List<Member> members() {
-        Channel links = UsedBeans.of(beans).find(Channel.class);
+        Channel links = used.find(Channel.class);
         return links == null ? List.of() : links.members();
     }
 
@@ -88,9 +89,7 @@ public record InboxRuntime(
             return "The other instances, such as " + members.get(0).node() + ", handle the same messages again.";
         }
         boolean mayHaveOtherInstances = properties.effectiveStore() != Store.LOCAL
-                || (isDurable
-                        && !beans.getBeanProvider(TableInitializerBean.class).stream()
-                                .allMatch(TableInitializerBean::isEmbedded));
+                || (isDurable && !tables.stream().allMatch(TableInitializerBean::isEmbedded));
         return properties.nodeId() == null && mayHaveOtherInstances
                 ? "The node id is the host name, so an additional instance, or a replacement with a"
                         + " different host name, handles messages again."

@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.message;
 
-import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
@@ -15,7 +14,6 @@ import io.coordination.durable.OncePerApplication;
 import io.coordination.runtime.internal.Delays;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.MessageProperties;
-import io.coordination.spring.internal.annotation.AnnotationIndex;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
@@ -26,8 +24,6 @@ import io.coordination.spring.internal.properties.TopicSettings;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.SubscriberRegistry;
-import io.coordination.work.internal.TypePolicy;
-import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -50,11 +47,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Collects the subscribers and the durable topics of the application, and starts the synchronizer. Thread-safe. */
@@ -68,6 +61,18 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     /** The maximum time to wait for running listeners and the database when the context is paused. */
     private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(3);
 
+    /** The beans that are obtained only when they are needed. Most of them depend on this runtime. */
+    public record Parts(
+            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
+            ObjectProvider<Subscriber<?>> subscribers,
+            ObjectProvider<PayloadCodec> codec,
+            ObjectProvider<DurableTopics> durable,
+            ObjectProvider<StoredTopics> storedTopics,
+            ObjectProvider<LocalInstance> instance,
+            ObjectProvider<Channel> channels,
+            BooleanSupplier hasTransactionManager,
+            UsedBeans used) {}
+
     public final Messaging messaging;
 
     /** The topics that this instance makes durable: by a property, or by a listener that runs once per application. */
@@ -76,7 +81,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     private final CoordinationProperties properties;
     private final MessageProperties settings;
     private final StartGate links;
-    private final ApplicationContext beans;
+    private final Parts parts;
     private final SubscriberTypes types;
     private final SingletonSupplier<TopicSettings> topics;
     private final SubscriberDefaults defaults;
@@ -92,35 +97,25 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     private volatile boolean startsOnFirstUse;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
 
+    /** @param expectedTopics the topics that listeners will make durable, as a bean may publish before they are registered */
     public MessageRuntime(
             CoordinationProperties properties,
-            TypePolicy policy,
-            WorkContext work,
+            Environment environment,
+            Messaging messaging,
             StartGate links,
-            ConfigurableApplicationContext context) {
+            List<String> expectedTopics,
+            Parts parts) {
         this.properties = properties;
         this.settings = properties.messages();
-        this.messaging = new Messaging(policy, work);
+        this.messaging = messaging;
         this.links = links;
-        this.beans = context;
-        this.types = new SubscriberTypes(context.getBeanProvider(PayloadCodec.class)::getIfUnique, policy);
-        this.topics = SingletonSupplier.of(() -> new TopicSettings(settings, context.getEnvironment()));
+        this.parts = parts;
+        this.types = new SubscriberTypes(parts.codec()::getIfUnique, messaging.policy());
+        this.topics = SingletonSupplier.of(() -> new TopicSettings(settings, environment));
         this.defaults = new SubscriberDefaults(settings.attempts(), topics::obtain);
-        // A bean may publish before the listeners have been registered
-        if (context.containsBeanDefinition("coordinationDurableTopics")) {
-            durableTopics.addAll(findOnceTopics(context.getBeanFactory(), context.getEnvironment()));
-            durableTopics.removeAll(settings.publishing().keySet());
-        }
+        durableTopics.addAll(expectedTopics);
+        durableTopics.removeAll(settings.publishing().keySet());
         durableTopics.addAll(settings.durableTopics());
-    }
-
-    /** Returns the topics of the listeners that run once per application, as far as the classes of beans are known. */
-    public static List<String> findOnceTopics(ConfigurableListableBeanFactory beans, Environment environment) {
-        return AnnotationIndex.annotationsInBeans(beans, CausalListener.class)
-                .filter(CausalListener::oncePerApplication)
-                .map(listener -> environment.resolvePlaceholders(listener.topic()))
-                .filter(topic -> !topic.isBlank())
-                .toList();
     }
 
     // ---- registering listeners
@@ -167,7 +162,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
                 || durableTopics.contains(subscriber.topic()) && !(subscriber.handler() instanceof OncePerApplication);
         if (hasProgress
                 && properties.nodeId() == null
-                && beans.getBean(LocalInstance.class).name().isRandom()) {
+                && parts.instance().getObject().name().isRandom()) {
             log.warn(
                     "The listener \"{}\" stores its progress by node id, but this instance has a random one, so a restart loses"
                             + " that progress. Set coordination.node-id, or declare the listener's bean by its class.",
@@ -177,7 +172,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
 
     @Override
     public @Nullable String findOncePerApplicationProblem(String topic) {
-        DurableTopics durable = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
+        DurableTopics durable = parts.durable().getIfAvailable();
         if (durable == null) {
             return "oncePerApplication requires a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource,"
                     + " and do not define any other kind of Outbox. If the bean is not declared by its class, set "
@@ -189,7 +184,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         if (durable.tableProblem() != null) {
             return "oncePerApplication requires the tables for durable topics. " + durable.tableProblem();
         }
-        return beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null
+        return !parts.hasTransactionManager().getAsBoolean()
                 ? "oncePerApplication requires a transaction manager for the outbox's DataSource."
                         + " Define one, or mark it as primary."
                 : null;
@@ -269,26 +264,21 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
      * joined, so that a shutdown does not lose its first messages.
      */
     public CrossInstanceSynchronizer build(
-            SynchronizerBuilder builder, UnaryOperator<CrossInstanceSynchronizer> decorator) {
+            SynchronizerBuilder builder,
+            UnaryOperator<CrossInstanceSynchronizer> decorator,
+            @Nullable MissingStore missingStore) {
         payloadCheck = builder::requirePublishable;
         startsOnFirstUse = !links.isOpenAtStartup();
         CrossInstanceSynchronizer broadcast =
                 (startsOnFirstUse ? builder.startFailure(links::failure) : builder).build();
         ownBroadcast = broadcast;
         return new ConfiguredSynchronizer(
-                startsOnFirstUse
-                        ? new OnDemandSynchronizer(
-                                decorator.apply(broadcast),
-                                links,
-                                () -> startedSynchronizer == null || !joined.isDone())
-                        : decorator.apply(broadcast),
+                decorator.apply(broadcast),
                 defaults,
                 subscriber -> subscribers.stream().map(Subscriber::name).anyMatch(subscriber.name()::equals),
-                MissingStore.isIn(beans)
-                        ? () -> {
-                            throw MissingStore.failure("A message");
-                        }
-                        : () -> {});
+                missingStore,
+                startsOnFirstUse ? links : null,
+                () -> startedSynchronizer == null || !joined.isDone());
     }
 
     public void requirePublishable(String topic, Object payload) {
@@ -296,7 +286,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     }
 
     public void createSynchronizers() {
-        beans.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
+        parts.synchronizers().forEach(Objects::requireNonNull);
     }
 
     // ---- start and stop
@@ -305,38 +295,37 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     @Override
     public void register(Lifecycles lifecycles) {
         // Following a topic needs a free connection, which a first publisher in a transaction might not leave
-        StoredTopics stored = settings.followDurableTopics()
-                ? beans.getBeanProvider(StoredTopics.class).getIfAvailable()
-                : null;
+        StoredTopics stored =
+                settings.followDurableTopics() ? parts.storedTopics().getIfAvailable() : null;
         if (stored != null && !stored.readAtStartup().isEmpty()) {
             createSynchronizers();
         }
-        ObjectProvider<DurableTopics> durable = beans.getBeanProvider(DurableTopics.class);
+
         lifecycles
                 .add("Messages", Phases.MESSAGES)
                 .behind(links)
                 .onFirstStart(this::start)
                 .onEveryStart(() -> {
-                    durable.ifAvailable(DurableTopics::resume);
+                    parts.durable().ifAvailable(DurableTopics::resume);
                     findOutboxWork().forEach(Pausable::resume);
                 })
                 .keepAliveIf(() -> !subscribers.isEmpty())
-                .onPause(() -> pause(durable.getIfAvailable()))
+                .onPause(this::pause)
                 .onClose(this::finish)
                 // A first message can no longer start the links, so it must be refused
-                .onCloseWithoutStart(() -> UsedBeans.of(beans)
+                .onCloseWithoutStart(() -> parts.used()
                         .findAll(CrossInstanceSynchronizer.class)
                         .forEach(CrossInstanceSynchronizer::close));
     }
 
     private void start() {
-        beans.getBeanProvider(Subscriber.class).orderedStream().forEach(this::addBean);
+        parts.subscribers().orderedStream().forEach(this::addBean);
         topics.obtain().validate(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
-        ObjectProvider<CrossInstanceSynchronizer> synchronizers =
-                beans.getBeanProvider(CrossInstanceSynchronizer.class);
+
         // An application without subscribers may have several synchronizers
-        CrossInstanceSynchronizer synchronizer =
-                subscribers.isEmpty() ? synchronizers.getIfUnique() : synchronizers.getObject();
+        CrossInstanceSynchronizer synchronizer = subscribers.isEmpty()
+                ? parts.synchronizers().getIfUnique()
+                : parts.synchronizers().getObject();
         if (synchronizer != null) {
             subscribeWaiting(synchronizer);
             synchronizer.start();
@@ -355,7 +344,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         }
         if (!subscribers.isEmpty()
                 && properties.effectiveStore() != CoordinationProperties.Store.LOCAL
-                && beans.getBeanNamesForType(Channel.class).length == 0) {
+                && parts.channels().stream().findAny().isEmpty()) {
             log.warn("Messages reach only this instance, because it knows of no other instances."
                     + " Keep coordination.peers.enabled on, list the instances in"
                     + " coordination.peers.members, or ignore this warning if there is only one instance.");
@@ -368,9 +357,9 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         subscribe(defaults.applyTo(subscriber));
     }
 
-    private CompletionStage<?> pause(@Nullable DurableTopics durable) {
+    private CompletionStage<?> pause() {
         Stream<CompletableFuture<?>> pauses = Stream.concat(
-                Stream.ofNullable(durable).map(DurableTopics::pause),
+                Stream.ofNullable(parts.durable().getIfAvailable()).map(DurableTopics::pause),
                 findOutboxWork().map(Pausable::pause));
         return Lifecycles.atMost(PAUSE_TIMEOUT, CompletableFuture.allOf(pauses.toArray(CompletableFuture[]::new)));
     }

@@ -21,7 +21,8 @@ public final class ProcessedSettings implements BeanFactoryPostProcessor {
     public record Decision(Setting setting, boolean wasMatch, String value) {
 
         public static Decision of(Setting setting, Environment environment) {
-            return new Decision(setting, setting.matches(environment), setting.describeValue(environment));
+            List<String> found = setting.read(environment);
+            return new Decision(setting, setting.matches(found), setting.describeValue(found, environment));
         }
     }
 
@@ -38,7 +39,7 @@ public final class ProcessedSettings implements BeanFactoryPostProcessor {
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         problems = decisions.stream()
                 .filter(decision -> decision.setting.matches(environment) != decision.wasMatch)
-                .map(decision -> decision.setting.property() + " is " + decision.setting.describeValue(environment)
+                .map(decision -> decision.setting.property() + " is " + Decision.of(decision.setting, environment).value
                         + ", but ahead-of-time processing chose the beans while it was " + decision.value
                         + ". The change does not take effect.")
                 .distinct()

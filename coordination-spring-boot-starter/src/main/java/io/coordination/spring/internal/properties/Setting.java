@@ -31,7 +31,10 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
     }
 
     public boolean matches(Environment environment) {
-        List<String> found = read(environment);
+        return matches(read(environment));
+    }
+
+    boolean matches(List<String> found) {
         if (found.isEmpty()) {
             return matchIfMissing;
         }
@@ -45,8 +48,7 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
         return name.replaceFirst("(\\[\\*]|\\.\\*)$", "");
     }
 
-    String describeValue(Environment environment) {
-        List<String> found = read(environment);
+    String describeValue(List<String> found, Environment environment) {
         if (found.isEmpty()) {
             return "not set";
         }
@@ -55,7 +57,7 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
         return String.join(", ", found) + (isDefault ? " (from " + DefaultsTable.PROPERTY + ")" : "");
     }
 
-    private List<String> read(Environment environment) {
+    List<String> read(Environment environment) {
         Stream<String> found;
         if (name.endsWith(ELEMENTS)) {
             found =

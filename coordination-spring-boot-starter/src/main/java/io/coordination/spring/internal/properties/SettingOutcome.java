@@ -1,8 +1,7 @@
 package io.coordination.spring.internal.properties;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.StringJoiner;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.core.env.Environment;
 
@@ -22,25 +21,21 @@ public final class SettingOutcome extends ConditionOutcome {
 
     /** For beans that must exist exactly if the setting matches. */
     public static SettingOutcome of(Setting setting, Environment environment) {
-        return new SettingOutcome(setting.matches(environment), List.of(setting), describe(setting, environment));
+        List<String> found = setting.read(environment);
+        String message = setting.property() + " is " + setting.describeValue(found, environment);
+        return new SettingOutcome(setting.matches(found), List.of(setting), message);
     }
 
     /** For beans that any of the settings needs. They read these properties themselves, so they may exist without need. */
     public static SettingOutcome neededByAny(Environment environment, Setting... settings) {
+        StringJoiner message = new StringJoiner(", and ");
         for (Setting setting : settings) {
-            if (setting.matches(environment)) {
-                return new SettingOutcome(true, List.of(), describe(setting, environment));
+            SettingOutcome outcome = of(setting, environment);
+            if (outcome.isMatch()) {
+                return new SettingOutcome(true, List.of(), String.valueOf(outcome.getMessage()));
             }
+            message.add(outcome.getMessage());
         }
-        return new SettingOutcome(
-                false,
-                List.of(settings),
-                Stream.of(settings)
-                        .map(setting -> describe(setting, environment))
-                        .collect(Collectors.joining(", and ")));
-    }
-
-    private static String describe(Setting setting, Environment environment) {
-        return setting.property() + " is " + setting.describeValue(environment);
+        return new SettingOutcome(false, List.of(settings), message.toString());
     }
 }

@@ -11,7 +11,6 @@ import io.coordination.lock.Ticket;
 import io.coordination.lock.internal.PermanentFailure;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import java.util.function.Consumer;
-import org.springframework.beans.factory.BeanFactory;
 
 /** Stands in if {@code auto} finds no store, so that a context that uses no coordination can start. It refuses each use. */
 public final class MissingStore implements LeaseStore {
@@ -26,10 +25,6 @@ public final class MissingStore implements LeaseStore {
         MissingStoreException(String message) {
             super(message, null);
         }
-    }
-
-    public static boolean isIn(BeanFactory beans) {
-        return beans.containsBean("coordinationMissingStore");
     }
 
     /** @param use what needs the store, as the subject of a sentence */

@@ -4,8 +4,6 @@ import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.OncePerApplication;
 import io.coordination.jdbc.JdbcStateStore;
-import io.coordination.spring.internal.message.MessageRuntime;
-import io.coordination.spring.internal.store.DataSources;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.internal.StateTimeout;
@@ -30,11 +28,11 @@ public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore sta
         String topic = TimerName.STATE_TOPIC_PREFIX + name;
         Subscriber<String> subscriber =
                 Subscriber.of(topic, String.class, new Listener(handler)).withOptions(OncePerApplication.DEFAULTS);
-        TimerRuntime runtime = beans.getBean(TimerRuntime.class);
+        TimerRuntime runtime = TimerRuntime.require(beans.getBeanProvider(TimerRuntime.class));
         TimerService service = runtime.service();
         String table = states instanceof JdbcStateStore store
                 ? store.tableName()
-                : beans.getBean(DataSources.class).jdbc.stateTable();
+                : runtime.databases().jdbc.stateTable();
         JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, table, runtime.dataSource());
         runtime.requireAtStartup(() -> timers.writeAtomically(() -> true));
         if (beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null) {
@@ -42,7 +40,7 @@ public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore sta
                     + " application's DataSource. Define one, or mark it as primary.");
         }
         service.topics.addBeforeStart(topic);
-        beans.getBean(MessageRuntime.class).subscribe(subscriber);
+        runtime.messages().subscribe(subscriber);
         return timers;
     }
 
