@@ -12,12 +12,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.properties.SettingOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
@@ -190,6 +192,20 @@ abstract class StarterRules {
                 .should()
                 .dependOnClassesThat()
                 .areMetaAnnotatedWith(Configuration.class)
+                .check(STARTER);
+    }
+
+    /** {@code DataSources} is exempt, because choosing among the application's beans is its job. */
+    @Test
+    void runtimesLookUpNoBeans() {
+        noClasses()
+                .that()
+                .implement(FeatureRuntime.class)
+                .and()
+                .doNotHaveSimpleName("DataSources")
+                .should()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "a bean factory is asked", call -> call.getTargetOwner().isAssignableTo(BeanFactory.class)))
                 .check(STARTER);
     }
 

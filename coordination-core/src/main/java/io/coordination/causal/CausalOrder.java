@@ -22,7 +22,6 @@ final class CausalOrder<K> {
 
     /** Delivers all messages that have become deliverable now that a sender has a new message. */
     void advance(K sender, Senders<K> senders) {
-
         for (K next = sender; next != null; next = pendingSenders.poll()) {
             while (senders.hasNext(next)) {
                 K awaitedSender = senders.findBlockingSender(next);

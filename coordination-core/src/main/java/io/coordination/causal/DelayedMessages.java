@@ -1,7 +1,6 @@
 package io.coordination.causal;
 
 import io.coordination.causal.internal.DelayedPublisher;
-import io.coordination.causal.internal.MessageLog;
 import io.coordination.channel.Body;
 import io.coordination.work.internal.Headers;
 import java.util.Map;
@@ -13,7 +12,6 @@ record DelayedMessages(
         Predicate<String> durableTopics,
         PayloadSerializer serializer,
         DurablePublisher publisher,
-        MessageLog log,
         AbandonedMessages abandonedMessages)
         implements DelayedPublisher {
 
@@ -34,7 +32,7 @@ record DelayedMessages(
 
     @Override
     public boolean needsBroadcast(String topic) {
-        return publisher.needsBroadcast(log, topic);
+        return publisher.needsBroadcast(topic);
     }
 
     @Override

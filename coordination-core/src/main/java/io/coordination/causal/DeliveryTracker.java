@@ -44,7 +44,6 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
 
     /** Returns the dependencies of this process's next message, omitting those of its previous message. */
     List<MessageId> nextDependencies() {
-
         List<MessageId> nextDependencies = new ArrayList<>();
         for (ProcessId sender : recentSenders) {
             // Include terminated senders, because partitioned processes may not know of their messages

@@ -48,7 +48,7 @@ final class DurablePublisher {
         if (log == null || !log.exists()) {
             return store(new PendingMessage(topic, payload, options, sender.queue.capacity), this::addToOutbox);
         }
-        return needsBroadcast(log, topic)
+        return needsBroadcast(topic)
                 ? store(
                         new PendingMessage(topic, payload, options, sender.queue.capacity),
                         message -> addToLogAndOutbox(log, message))
@@ -100,7 +100,7 @@ final class DurablePublisher {
         Consumer<Boolean> onOutcome = isCommitted -> {
             boolean isStored = isStored(entry, isCommitted);
             // A subscriber that was added before the commit must receive the message too
-            if (isStored && !needsBroadcast(log, message.topic())) {
+            if (isStored && !needsBroadcast(message.topic())) {
                 completeWithoutBroadcast(message, entry.id());
             } else {
                 sender.queue.onTransactionEnded(message.withRow(entry.row()), isStored);
@@ -113,9 +113,9 @@ final class DurablePublisher {
         return isCommitted && !entry.isUndone().getAsBoolean();
     }
 
-    boolean needsBroadcast(MessageLog log, String topic) {
+    boolean needsBroadcast(String topic) {
         List<ProcessId> processes = receivers.get();
-        return processes == null || !log.isSufficient(topic, processes);
+        return log == null || processes == null || !log.isSufficient(topic, processes);
     }
 
     private void completeWithoutBroadcast(PendingMessage message, MessageId id) {

@@ -99,7 +99,6 @@ record HandlerCall(
         boolean isInternal = subscriber.type() == Body.class || subscriber.type() == Envelope.class;
         WorkContext context =
                 isInternal ? WorkContext.NONE : payloads.messaging().context();
-
         new RunningListener(subscriber.name(), stableId).enter();
 
         try {

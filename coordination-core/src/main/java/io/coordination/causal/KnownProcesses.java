@@ -57,7 +57,6 @@ final class KnownProcesses {
 
     private void addLog(SenderLog log) {
         logs.put(log.sender, log);
-
         lastSender = null;
     }
 
@@ -125,7 +124,6 @@ final class KnownProcesses {
     /** Removes a sender that has left and whose messages all processes have handled. */
     void markDeparted(SenderLog log) {
         logs.remove(log.sender);
-
         lastSender = null;
         nameBytes -= 3 * log.sender.nodeId().length();
         departed.put(log.sender, log.delivered());

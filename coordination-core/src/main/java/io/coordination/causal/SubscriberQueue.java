@@ -304,10 +304,6 @@ final class SubscriberQueue {
             this.orderToPrevious = orderToPrevious;
         }
 
-        MessageId id() {
-            return message.published.id();
-        }
-
         void onFailure(SubscriberOptions options, long now) {
             retryAt = now + options.pauseAfter(++failures).toNanos();
         }

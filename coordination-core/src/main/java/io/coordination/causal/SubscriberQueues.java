@@ -6,7 +6,6 @@ import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -55,12 +54,12 @@ final class SubscriberQueues {
 
     SubscriberQueue add(Subscriber<?> subscriber) {
         SubscriberQueue queue = new SubscriberQueue(subscriber, handlerCall);
-        int index = Collections.binarySearch(queues, queue, Comparator.comparing(each -> each.subscriber.name()));
-        if (index >= 0) {
+        if (queues.stream().anyMatch(other -> other.subscriber.name().equals(subscriber.name()))) {
             throw new IllegalArgumentException(
                     "A subscriber named \"" + subscriber.name() + "\" already exists. Choose a different name.");
         }
-        queues.add(-index - 1, queue);
+        queues.add(queue);
+        queues.sort(Comparator.comparing(each -> each.subscriber.name()));
         byTopic.computeIfAbsent(subscriber.topic(), topic -> new ArrayList<>()).add(queue);
         queue.withdrawType = handlerCall.payloads().messaging().declare(subscriber.topic(), subscriber.type());
         updateReaders(subscriber.topic());

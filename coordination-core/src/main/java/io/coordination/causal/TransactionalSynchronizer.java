@@ -78,7 +78,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
                     new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
             if (log != null) {
                 log.attach(new DelayedMessages(
-                        this::isDurableTopic, payloadSerializer, durablePublisher, log, abandonedMessages));
+                        this::isDurableTopic, payloadSerializer, durablePublisher, abandonedMessages));
             }
         } else {
             durableMessages = null;

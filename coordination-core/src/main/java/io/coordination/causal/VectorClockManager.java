@@ -5,6 +5,7 @@ import io.coordination.causal.Reception.Deliverable;
 import io.coordination.causal.Reception.Duplicate;
 import io.coordination.causal.Reception.Refused;
 import io.coordination.causal.Reception.Why;
+import io.coordination.runtime.internal.Mutex;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ public final class VectorClockManager<M> {
 
     private final String self;
     private final int capacity;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final CausalOrder<String> order = new CausalOrder<>();
 
     /** The held-back messages, by member and then by number. */
@@ -70,7 +69,7 @@ public final class VectorClockManager<M> {
      */
     public void add(String member) {
         Objects.requireNonNull(member, "member");
-        withLock(() -> {
+        lock.call(() -> {
             if (departed.contains(member)) {
                 throw new IllegalArgumentException(
                         "\"" + member + "\" has left permanently. If it has returned, it must use a different name.");
@@ -89,7 +88,7 @@ public final class VectorClockManager<M> {
         if (member.equals(self)) {
             throw new IllegalArgumentException("\"" + self + "\" is the local member and cannot be removed.");
         }
-        return withLock(() -> {
+        return lock.call(() -> {
             Map<Long, Stamped<M>> dropped = buffered.remove(member);
             if (dropped == null) {
                 return List.of();
@@ -116,7 +115,7 @@ public final class VectorClockManager<M> {
 
     /** {@return the stamp for this member's next message, to be sent with it to all other members} */
     public VectorClock stamp() {
-        return withLock(() -> clock = clock.next(self));
+        return lock.call(() -> clock = clock.next(self));
     }
 
     /**
@@ -124,12 +123,12 @@ public final class VectorClockManager<M> {
      * messages stamped}
      */
     public VectorClock clock() {
-        return withLock(() -> clock);
+        return lock.call(() -> clock);
     }
 
     /** {@return the number of messages being held back} */
     public int buffered() {
-        return withLock(() -> size);
+        return lock.call(() -> size);
     }
 
     /**
@@ -140,7 +139,7 @@ public final class VectorClockManager<M> {
      */
     public Reception<M> receive(String sender, VectorClock stamp, M message) {
         Objects.requireNonNull(message, "message");
-        return withLock(() -> {
+        return lock.call(() -> {
             long number = stamp.get(sender);
             Why reason = refusalReason(sender, stamp, number);
             if (reason != null) {
@@ -189,15 +188,6 @@ public final class VectorClockManager<M> {
 
     private Map<Long, Stamped<M>> getBuffer(String member) {
         return Objects.requireNonNull(buffered.get(member), member);
-    }
-
-    private <T> T withLock(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
-        }
     }
 
     private record Stamped<M>(VectorClock stamp, M message) {}

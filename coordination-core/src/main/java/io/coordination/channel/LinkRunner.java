@@ -2,14 +2,13 @@ package io.coordination.channel;
 
 import io.coordination.ProcessId;
 import io.coordination.runtime.EffectQueue;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     private final Link.Listener listener;
     private final TimeSource time;
     private final Link link;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final EffectQueue effects = new EffectQueue();
 
     // Guarded by the lock
@@ -127,21 +126,12 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     long nextTickAt() {
-        return withLock(link::nextTickAt);
+        return lock.call(link::nextTickAt);
     }
 
     /** Returns null unless the link is up. */
     Link.@Nullable Statistics statistics() {
-        return withLock(() -> link.isUp() ? link.statistics() : null);
-    }
-
-    private <T> T withLock(Supplier<T> query) {
-        lock.lock();
-        try {
-            return query.get();
-        } finally {
-            lock.unlock();
-        }
+        return lock.call(() -> link.isUp() ? link.statistics() : null);
     }
 
     @Override
@@ -168,12 +158,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     private void update(Consumer<Moment> step) {
-        lock.lock();
-        try {
-            step.accept(time.now());
-        } finally {
-            lock.unlock();
-        }
+        lock.run(() -> step.accept(time.now()));
         write();
         effects.run();
     }

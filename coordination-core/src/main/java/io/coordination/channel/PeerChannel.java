@@ -3,6 +3,7 @@ package io.coordination.channel;
 import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.runtime.EffectQueue;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -15,9 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final Set<LinkRunner> links = new CopyOnWriteArraySet<>();
     private final ChannelCounts counts = new ChannelCounts();
     private final EffectQueue effects = new EffectQueue();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
 
     /** Whether a listed instance has yet to be dialed for the first time, or another process is registered. */
     private volatile boolean expectsOthers = true;
@@ -76,10 +75,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         if (isListening) {
             transport.listen(() -> open(null));
         }
-        withLock(() -> {
-            membership.start(time.now());
-            return null;
-        });
+        lock.run(() -> membership.start(time.now()));
         alarm.ringNoLaterThan(tick());
     }
 
@@ -91,10 +87,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
      */
     @Internal
     public void discovered(List<Contact> contacts) {
-        withLock(() -> {
-            membership.onDiscovered(contacts, time.now());
-            return null;
-        });
+        lock.run(() -> membership.onDiscovered(contacts, time.now()));
         expectsOthers = !contacts.isEmpty();
         scheduleTick(time.nanos());
     }
@@ -111,7 +104,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
      */
     @Internal
     public void suspend() {
-        withLock(() -> isSuspended = true);
+        lock.run(() -> isSuspended = true);
         disconnect(suspendedRefusal().reason);
         transport.suspend();
     }
@@ -123,9 +116,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
      */
     @Internal
     public void resume() {
-        if (withLock(() -> isSuspended)) {
+        if (lock.call(() -> isSuspended)) {
             transport.resume();
-            withLock(() -> isSuspended = false);
+            lock.run(() -> isSuspended = false);
             scheduleTick(time.nanos());
         }
     }
@@ -155,7 +148,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     }
 
     private @Nullable Contact findContact(ProcessId process) {
-        Contact contact = withLock(() -> membership.findContact(process));
+        Contact contact = lock.call(() -> membership.findContact(process));
         if (contact == null && unknownProcessHandler != null) {
             effects.add(unknownProcessHandler);
         }
@@ -194,7 +187,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     @Override
     public List<Member> members() {
         Map<LinkRunner, Link.Statistics> linkStatistics = linkStatistics();
-        return withLock(() -> membership.members(linkStatistics));
+        return lock.call(() -> membership.members(linkStatistics));
     }
 
     /** {@return the number of messages waiting in a lane, across all links} */
@@ -225,16 +218,13 @@ public final class PeerChannel implements Channel, AutoCloseable {
     /** Counts and logs a refusal that happened outside a link, in the transport or in a receiver. */
     public void refused(Cause cause, String reason, String remote) {
         counts.counterFor(cause).increment();
-        withLock(() -> {
-            log.logRefusal(cause, remote, reason, time.now());
-            return null;
-        });
+        lock.run(() -> log.logRefusal(cause, remote, reason, time.now()));
     }
 
     /** Notifies the other instances of the shutdown, and closes the links and the transport. Idempotent. */
     @Override
     public void close() {
-        boolean wasClosed = withLock(() -> {
+        boolean wasClosed = lock.call(() -> {
             boolean before = closed;
             closed = true;
             return before;
@@ -269,16 +259,16 @@ public final class PeerChannel implements Channel, AutoCloseable {
     /** Returns the time at which the next tick is due. */
     private long tick() {
         links.forEach(LinkRunner::tick);
-        List<Route> toDial = withLock(() -> closed || isSuspended ? List.of() : membership.tick(time.now()));
+        List<Route> toDial = lock.call(() -> closed || isSuspended ? List.of() : membership.tick(time.now()));
         toDial.forEach(route -> transport.dial(route.address, open(route)));
         if (expectsOthers && !discovers()) {
-            expectsOthers = withLock(membership::willDialBack);
+            expectsOthers = lock.call(membership::willDialBack);
         }
         effects.run();
         long nextLinkTickAt =
                 links.stream().mapToLong(LinkRunner::nextTickAt).min().orElse(Long.MAX_VALUE);
         long nextCheckAt = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
-        long nextDialAt = withLock(() -> isSuspended ? Alarm.NEVER : membership.nextDue());
+        long nextDialAt = lock.call(() -> isSuspended ? Alarm.NEVER : membership.nextDue());
         return applyMinInterval(Math.min(Math.min(nextLinkTickAt, nextCheckAt), nextDialAt));
     }
 
@@ -293,19 +283,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     private void notifyWatchers(MemberChange change) {
         // Changes that this process causes by closing are not logged
-        if (!withLock(() -> closed || isSuspended)) {
+        if (!lock.call(() -> closed || isSuspended)) {
             log.logMemberChange(change);
         }
         watchers.forEach(watcher -> watcher.accept(change));
-    }
-
-    private <T> T withLock(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
-        }
     }
 
     private final class LinkEvents implements Link.Listener {
@@ -420,7 +401,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
             if (failedRoute != null && !LinkRefusedException.isTemporary(reason)) {
                 counts.dialFailures.increment();
             }
-            long due = withLock(() -> {
+            long due = lock.call(() -> {
                 Moment now = time.now();
                 if (cause != null) {
                     String remoteName = failedRoute != null ? failedRoute.node : link.remoteAddress;

@@ -4,10 +4,10 @@ import io.coordination.operation.InterceptedCall;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Mutex;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +25,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     private final Function<@Nullable Object, String> toJson;
     private final JournalComponents components;
     private final RunningAttempt attempt;
-    private final ReentrantLock beginLock = new ReentrantLock();
+    private final Mutex beginLock = new Mutex();
 
     /** The transaction begun by the body, if it contains the verdict. */
     private Journal.@Nullable Transaction ownTransaction;
@@ -56,8 +56,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     /** Commits a root step without a rollback, unless the attempt already has a root step. */
     void ensureRootStep() {
-        beginLock.lock();
-        try {
+        beginLock.run(() -> {
             if (!attempt.queryState(Attempt::hasBegun)) {
                 String id = attempt.rootId();
                 String key = Objects.requireNonNullElse(call.operation().key(), "");
@@ -74,9 +73,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
                         false,
                         Duration.ZERO));
             }
-        } finally {
-            beginLock.unlock();
-        }
+        });
     }
 
     /** Rejects a retry if the previous run of the body may have succeeded. */

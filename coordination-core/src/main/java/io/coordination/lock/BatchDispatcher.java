@@ -6,6 +6,7 @@ import io.coordination.lock.CallQueue.Limits;
 import io.coordination.lock.CallQueue.Reply;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.Futures;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -19,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +66,7 @@ final class BatchDispatcher {
     private final Alarm alarm;
 
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
 
     // Guarded by the lock
     private final CallQueue queue;
@@ -126,16 +125,16 @@ final class BatchDispatcher {
     }
 
     boolean hasOverdueRenewals() {
-        return withLock(() -> queue.hasOverdueRenewals(time.nanos()));
+        return lock.call(() -> queue.hasOverdueRenewals(time.nanos()));
     }
 
     StoreCounts counts() {
-        return withLock(() -> new StoreCounts(queue.size(), requestCount, batchCount, timeoutCount, rejectionCount));
+        return lock.call(() -> new StoreCounts(queue.size(), requestCount, batchCount, timeoutCount, rejectionCount));
     }
 
     /** Stops accepting calls, and waits up to one second for the responses to earlier calls. */
     void close() {
-        if (!withLock(this::stop)) {
+        if (!lock.call(this::stop)) {
             Futures.await(drained, Collections.min(List.of(limits.timeout(), Duration.ofSeconds(1))));
         }
         alarm.close();
@@ -180,7 +179,7 @@ final class BatchDispatcher {
                 dispatchReplies(recordResponses(batch, sent));
             } else {
                 InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT_NANOS);
-                withLock(() -> inFlightBatches.add(inFlight));
+                lock.call(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
                 Object unusedStage = CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
                         .whenComplete((ignored, failure) -> completeBatch(inFlight));
@@ -217,7 +216,7 @@ final class BatchDispatcher {
      * as they arrive.
      */
     private void completeBatch(InFlightBatch inFlight) {
-        if (!withLock(() -> inFlightBatches.remove(inFlight))) {
+        if (!lock.call(() -> inFlightBatches.remove(inFlight))) {
             return;
         }
         Map<Boolean, List<SentCall>> byDone = inFlight.sent().stream()
@@ -231,7 +230,7 @@ final class BatchDispatcher {
     }
 
     private void startWorkerAndDispatch(List<Reply> replies) {
-        startWorker(withLock(() -> reserveWorker(time.nanos())));
+        startWorker(lock.call(() -> reserveWorker(time.nanos())));
         dispatchReplies(replies);
     }
 
@@ -257,7 +256,7 @@ final class BatchDispatcher {
         if (!completedCalls.isEmpty()) {
             listener.finished(hasSuccess ? null : failure);
         }
-        return withLock(() -> {
+        return lock.call(() -> {
             List<Reply> replies = new ArrayList<>(completedCalls.size());
             for (int i = 0; i < completedCalls.size(); i++) {
                 queue.onResponse(completedCalls.get(i).call(), responses.get(i), replies);
@@ -278,20 +277,20 @@ final class BatchDispatcher {
 
     private long tick() {
         long now = time.nanos();
-        withLock(() -> inFlightBatches.stream()
+        lock.call(() -> inFlightBatches.stream()
                         .filter(inFlight -> inFlight.deadline() <= now)
                         .toList())
                 .forEach(this::completeBatch);
-        if (withLock(queue::nextDeadline) <= now) {
+        if (lock.call(queue::nextDeadline) <= now) {
             Throwable timeout = listener.onTimeout();
-            dispatchReplies(withLock(() -> {
+            dispatchReplies(lock.call(() -> {
                 List<Reply> replies = new ArrayList<>();
                 queue.expire(now, timeout, replies);
                 timeoutCount += replies.size();
                 return replies;
             }));
         }
-        return withLock(() ->
+        return lock.call(() ->
                 inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.nextDeadline(), Math::min));
     }
 
@@ -306,15 +305,6 @@ final class BatchDispatcher {
                         reply.response(),
                         handlerFailure);
             }
-        }
-    }
-
-    private <T> T withLock(Supplier<T> step) {
-        lock.lock();
-        try {
-            return step.get();
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.coordination.lock.Deadlock.Wait;
 import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -16,10 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -51,7 +50,7 @@ final class BlockedHolders implements LongWaits {
     private final Alarm alarm;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final Map<Thread, BlockedThread> byThread = new HashMap<>();
     private final Map<Wait, BlockedThread> shortWaits = new LinkedHashMap<>();
     private final Map<Wait, BlockedThread> longWaits = new LinkedHashMap<>();
@@ -74,7 +73,7 @@ final class BlockedHolders implements LongWaits {
 
         @Override
         public void close() {
-            withLock(() -> remove(this));
+            lock.call(() -> remove(this));
         }
     }
 
@@ -100,7 +99,7 @@ final class BlockedHolders implements LongWaits {
     BlockedThread add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refusalCallback) {
         long deadline = waiter.startedAt.micros() + waiter.options.waitNanos() / 1000;
         List<Runnable> refusals = new ArrayList<>();
-        BlockedThread added = withLock(() -> {
+        BlockedThread added = lock.call(() -> {
             BlockedThread blocked = new BlockedThread(
                     new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refusalCallback);
             byThread.put(blocked.thread, blocked);
@@ -129,23 +128,23 @@ final class BlockedHolders implements LongWaits {
 
     @Override
     public List<Wait> list() {
-        return withLock(() -> List.copyOf(longWaits.keySet()));
+        return lock.call(() -> List.copyOf(longWaits.keySet()));
     }
 
     @Override
     public List<Hold> findHolds(Resource resource) {
-        return withLock(() -> longWaits.isEmpty() ? List.of() : findCertainHolds(resource));
+        return lock.call(() -> longWaits.isEmpty() ? List.of() : findCertainHolds(resource));
     }
 
     @Override
     public void abortVictim(Deadlock deadlock) {
-        withLock(() -> removeVictim(deadlock)).run();
+        lock.call(() -> removeVictim(deadlock)).run();
     }
 
     private long checkLongWaits() {
         List<Wait> newLongWaits = new ArrayList<>();
         List<Runnable> refusals = new ArrayList<>();
-        long next = withLock(() -> {
+        long next = lock.call(() -> {
             long due = promoteLongWaits(newLongWaits);
             // Require at least two threads: a thread may wait for its own earlier handle, which another thread will
             // close
@@ -271,15 +270,6 @@ final class BlockedHolders implements LongWaits {
         return holds;
     }
 
-    private <T> T withLock(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private final class SuspectedWaits implements LongWaits {
         @Override
         public void addListener(Runnable listener) {
@@ -293,12 +283,12 @@ final class BlockedHolders implements LongWaits {
 
         @Override
         public List<Hold> findHolds(Resource resource) {
-            return withLock(() -> longWaits.isEmpty() ? List.of() : findPossibleHolds(resource));
+            return lock.call(() -> longWaits.isEmpty() ? List.of() : findPossibleHolds(resource));
         }
 
         @Override
         public void abortVictim(Deadlock deadlock) {
-            boolean isDue = withLock(() -> {
+            boolean isDue = lock.call(() -> {
                 BlockedThread victim = longWaits.get(deadlock.victim());
                 return victim != null && ++victim.suspicions == REPORTS_BEFORE_WARNING;
             });

@@ -64,22 +64,16 @@ final class StoreCall {
         callers.add(new Caller(kind, responseHandler));
     }
 
+    private StoreCall(Kind kind, LeaseRequest request, Consumer<Object> responseHandler) {
+        this(kind, request.resource(), request.ticket(), request, responseHandler);
+    }
+
     static StoreCall acquire(LeaseRequest request, Consumer<? super AcquireAnswer> responseHandler) {
-        return new StoreCall(
-                Kind.ACQUIRE,
-                request.resource(),
-                request.ticket(),
-                request,
-                answer -> responseHandler.accept((AcquireAnswer) answer));
+        return new StoreCall(Kind.ACQUIRE, request, answer -> responseHandler.accept((AcquireAnswer) answer));
     }
 
     static StoreCall renew(LeaseRequest request, Consumer<? super RenewAnswer> responseHandler) {
-        return new StoreCall(
-                Kind.RENEW,
-                request.resource(),
-                request.ticket(),
-                request,
-                answer -> responseHandler.accept((RenewAnswer) answer));
+        return new StoreCall(Kind.RENEW, request, answer -> responseHandler.accept((RenewAnswer) answer));
     }
 
     static StoreCall release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> responseHandler) {

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ final class Stripe {
     private final Alarm alarm;
     private final LockCounters counters;
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final Map<Resource, Entry> entries = new HashMap<>();
     final TreeSet<Entry> timers = new TreeSet<>((first, second) -> first.timer != second.timer
             ? Long.compare(first.timer, second.timer)
@@ -164,22 +164,14 @@ final class Stripe {
 
     /** Applies a query to the lock of the resource. Returns null if this stripe has no lock for the resource. */
     <T> @Nullable T read(Resource resource, Function<ResourceLock, @Nullable T> query) {
-        lock.lock();
-        try {
+        return lock.call(() -> {
             Entry entry = entries.get(resource);
             return entry == null ? null : query.apply(entry.lock);
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     void forEach(BiConsumer<Resource, ResourceLock> action) {
-        lock.lock();
-        try {
-            entries.forEach((resource, entry) -> action.accept(resource, entry.lock));
-        } finally {
-            lock.unlock();
-        }
+        lock.run(() -> entries.forEach((resource, entry) -> action.accept(resource, entry.lock)));
     }
 
     /**

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OperationQueue {
 
-    private static final class KeyQueue {
+    static final class KeyQueue {
         final TreeSet<OperationTask> queued;
         /**
          * Running operations that also need this key. They take precedence over queued operations, which have no
@@ -36,7 +36,7 @@ final class OperationQueue {
 
     private final Comparator<OperationTask> order;
     private final TreeSet<OperationTask> ready;
-    private final Map<String, KeyQueue> byKey = new HashMap<>();
+    final Map<String, KeyQueue> byKey = new HashMap<>();
     private final int[] sizes = new int[Priority.LEVELS];
 
     OperationQueue(Comparator<OperationTask> order) {
@@ -145,10 +145,6 @@ final class OperationQueue {
 
     int size(Priority priority) {
         return sizes[priority.level];
-    }
-
-    int keyCount() {
-        return byKey.size();
     }
 
     private KeyQueue getOrCreateQueue(String key) {

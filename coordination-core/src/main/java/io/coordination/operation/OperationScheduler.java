@@ -28,7 +28,7 @@ final class OperationScheduler {
     private final DependencyResolver dependencyResolver;
     private final QueueCapacity capacity;
 
-    private int occupiedSlots;
+    int occupiedSlots;
     private int occupiedNonCriticalSlots;
 
     OperationScheduler(SchedulingRules rules) {
@@ -405,9 +405,5 @@ final class OperationScheduler {
         boolean allSlotsHeld = held >= rules.concurrency();
         return allSlotsHeld && critical > 0
                 || (allSlotsHeld || heldNonCritical >= rules.nonCriticalSlots()) && registry.queuedCount > critical;
-    }
-
-    int occupiedSlots() {
-        return occupiedSlots;
     }
 }

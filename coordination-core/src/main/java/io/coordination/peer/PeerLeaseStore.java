@@ -12,6 +12,7 @@ import io.coordination.lock.Ticket;
 import io.coordination.lock.WakeUps;
 import io.coordination.peer.PeerMessage.Free;
 import io.coordination.runtime.EffectQueue;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
@@ -23,10 +24,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +50,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private final Alarm alarm;
     private final Predicate<Envelope> network;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final PeerNode node;
 
     /** The messages that a step sends to this instance itself. They are received before the step ends. */
@@ -117,7 +116,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     /** Returns whether the resource seems free according to this process's own voter, which sees every request. */
     @Override
     public boolean isProbablyFree(Resource resource) {
-        return queryUnderLock(() -> node.seemsFree(resource, time.now()));
+        return lock.call(() -> node.seemsFree(resource, time.now()));
     }
 
     @Override
@@ -137,17 +136,17 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     }
 
     public PeerState state() {
-        return queryUnderLock(node::state);
+        return lock.call(node::state);
     }
 
     /** {@return the reasons that voters give for rejecting this process, by node id; empty if there are none} */
     public Map<String, String> refusals() {
-        return queryUnderLock(node::refusals);
+        return lock.call(node::refusals);
     }
 
     /** {@return the number of resources that this process has requested or holds} */
     public int claims() {
-        return queryUnderLock(() -> node.requester().size());
+        return lock.call(() -> node.requester().size());
     }
 
     /**
@@ -155,7 +154,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
      * 1,000,000; requests for further resources are rejected.
      */
     public int records() {
-        return queryUnderLock(() -> {
+        return lock.call(() -> {
             Voter voter = node.voter();
             return voter == null ? 0 : voter.size();
         });
@@ -197,15 +196,6 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private long onAlarm() {
         step(node::tick);
         return Alarm.NEVER;
-    }
-
-    private <T> T queryUnderLock(Supplier<T> query) {
-        lock.lock();
-        try {
-            return query.get();
-        } finally {
-            lock.unlock();
-        }
     }
 
     private static NoMajorityException closedException(Resource resource) {

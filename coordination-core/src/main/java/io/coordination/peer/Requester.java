@@ -28,7 +28,7 @@ final class Requester {
 
     final RequestSender requestSender;
     final Confirmations confirmations;
-    private final Map<Resource, Claim> claims = new HashMap<>();
+    final Map<Resource, Claim> claims = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
     Requester(RequestSender requestSender) {
@@ -137,11 +137,6 @@ final class Requester {
 
     long nextDeadline() {
         return Math.min(timers.nextDeadline(), confirmations.deadline());
-    }
-
-    @Nullable
-    Claim claim(Resource resource) {
-        return claims.get(resource);
     }
 
     int size() {

@@ -31,7 +31,7 @@ final class VoterRecord {
     private final Resource resource;
 
     /** Sorted by ticket, with one entry per process. */
-    private final List<QueueEntry> queue = new ArrayList<>(1);
+    final List<QueueEntry> queue = new ArrayList<>(1);
 
     @Nullable
     VoterLease lease;
@@ -172,10 +172,6 @@ final class VoterRecord {
         }
         Duration remaining = Duration.ofNanos(lease.until() - now.nanos());
         return new KnownLease(resource, lease.owner(), lease.echo(), lease.ticket(), remaining);
-    }
-
-    int waiterCount() {
-        return queue.size();
     }
 
     // ---- rules

@@ -2,6 +2,7 @@ package io.coordination.state;
 
 import io.coordination.Internal;
 import io.coordination.lock.Lease;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.state.internal.StateTimeout;
 import io.coordination.state.internal.StateTimers;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ public final class SharedStates {
     private final StateTimers.Factory timers;
     private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
     private final SharedWatchers watchers = new SharedWatchers();
-    private final ReentrantLock registrationLock = new ReentrantLock();
+    private final Mutex registrationLock = new Mutex();
 
     /** The definitions of other instances that have already been reported. */
     private final WarningLimit warnings = new WarningLimit();
@@ -147,16 +147,13 @@ public final class SharedStates {
         if (!definition.hasTimeouts() || timeoutsOf(definition) != null) {
             return;
         }
-        registrationLock.lock();
-        try {
+        registrationLock.run(() -> {
             if (timeoutsOf(definition) == null) {
                 StateTimers created =
                         timers.create(definition.name(), definition, timeout -> onTimeout(definition, timeout));
                 timeoutsByName.put(definition.name(), new StateTimeouts<>(definition, created));
             }
-        } finally {
-            registrationLock.unlock();
-        }
+        });
     }
 
     @SuppressWarnings("unchecked") // the definition is the same

@@ -7,12 +7,12 @@ import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.notification.NotificationStatus;
 import io.coordination.jdbc.internal.notification.PostgresMailbox;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Mutex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ public final class FallbackMailbox implements Mailbox {
     /** The time at which each instance last announced that it reads the table. */
     private final Map<String, Long> tableReaders = new ConcurrentHashMap<>();
 
-    private final ReentrantLock createLock = new ReentrantLock();
+    private final Mutex createLock = new Mutex();
 
     // Guarded by createLock; null after it has run
     private @Nullable Runnable createTable;
@@ -190,15 +190,12 @@ public final class FallbackMailbox implements Mailbox {
     }
 
     private void createTableOnce() {
-        createLock.lock();
-        try {
+        createLock.run(() -> {
             Runnable create = createTable;
             createTable = null;
             if (create != null) {
                 create.run();
             }
-        } finally {
-            createLock.unlock();
-        }
+        });
     }
 }

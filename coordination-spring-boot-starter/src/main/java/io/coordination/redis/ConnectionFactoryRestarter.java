@@ -1,6 +1,6 @@
 package io.coordination.redis;
 
-import java.util.concurrent.locks.ReentrantLock;
+import io.coordination.runtime.internal.Mutex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.Lifecycle;
@@ -15,7 +15,7 @@ final class ConnectionFactoryRestarter implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final RedisConnectionFactory factory;
-    private final ReentrantLock startLock = new ReentrantLock();
+    private final Mutex startLock = new Mutex();
     private volatile boolean isRestartAllowed;
     private volatile boolean hasRestarted;
 
@@ -36,16 +36,13 @@ final class ConnectionFactoryRestarter implements AutoCloseable {
         if (!isRestartAllowed || !(factory instanceof Lifecycle lifecycle)) {
             return;
         }
-        startLock.lock();
-        try {
+        startLock.run(() -> {
             if (isRestartAllowed && !lifecycle.isRunning()) {
                 log.debug("Restarting the Redis connection factory because locks need it during shutdown");
                 hasRestarted = true;
                 lifecycle.start();
             }
-        } finally {
-            startLock.unlock();
-        }
+        });
     }
 
     /** Stops the factory if it was restarted, because Spring destroys only the factories that it created. */

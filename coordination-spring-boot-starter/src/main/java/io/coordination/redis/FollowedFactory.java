@@ -2,11 +2,11 @@ package io.coordination.redis;
 
 import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.Futures;
+import io.coordination.runtime.internal.Mutex;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -30,7 +30,7 @@ final class FollowedFactory implements AutoCloseable {
     private final Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier;
     private final ConnectionFactoryRestarter restarter;
     private final Executor workers = Workers.onDemand("coordination-redis-connect");
-    private final ReentrantLock switchLock = new ReentrantLock();
+    private final Mutex switchLock = new Mutex();
     private volatile Route route;
     private volatile Runnable onSwitch = () -> {};
 
@@ -83,8 +83,7 @@ final class FollowedFactory implements AutoCloseable {
     }
 
     private void follow() {
-        switchLock.lock();
-        try {
+        switchLock.run(() -> {
             Route previous = route;
             FactoryOrigin present = origin();
             if (!previous.origin().equals(present)) {
@@ -95,9 +94,7 @@ final class FollowedFactory implements AutoCloseable {
                 route = routeTo(present);
                 destroyCopy(previous);
             }
-        } finally {
-            switchLock.unlock();
-        }
+        });
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.coordination.redis.LettuceConnector.OpenConnection;
 import io.coordination.redis.RedisDriver.Invocation;
 import io.coordination.runtime.internal.Delays;
 import io.coordination.runtime.internal.Futures;
+import io.coordination.runtime.internal.Mutex;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisNoScriptException;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -49,7 +49,7 @@ final class LettuceDriver implements RedisDriver {
     /** The current connection attempt, or null before the first call and after a failure. */
     private final AtomicReference<@Nullable CompletableFuture<OpenConnection>> currentAttempt = new AtomicReference<>();
 
-    private final ReentrantLock connectLock = new ReentrantLock();
+    private final Mutex connectLock = new Mutex();
 
     /** The origin at the time of the current attempt. Guarded by the lock. */
     private FactoryOrigin origin;
@@ -193,8 +193,7 @@ final class LettuceDriver implements RedisDriver {
 
     /** Returns the current connection, opening one if necessary. Concurrent callers share one connection attempt. */
     private CompletableFuture<OpenConnection> activeConnection() {
-        connectLock.lock();
-        try {
+        return connectLock.call(() -> {
             CompletableFuture<OpenConnection> attempt = currentAttempt.get();
             if (attempt == null
                     || attempt.isCompletedExceptionally()
@@ -205,9 +204,7 @@ final class LettuceDriver implements RedisDriver {
                 currentAttempt.set(attempt);
             }
             return attempt;
-        } finally {
-            connectLock.unlock();
-        }
+        });
     }
 
     private <T> T await(OpenConnection activeConnection, CompletionStage<T> reply) {

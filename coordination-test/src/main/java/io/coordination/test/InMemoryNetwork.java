@@ -3,6 +3,7 @@ package io.coordination.test;
 import io.coordination.channel.Frame;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.net.URI;
@@ -13,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +34,7 @@ public final class InMemoryNetwork {
     private final Scheduler scheduler;
     private final long delay;
     private final long bytesPerSecond;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final Map<URI, Endpoint> endpoints = new HashMap<>();
     private final Set<InMemoryPipe> pipes = new HashSet<>();
     private final Set<String> unpluggedNodes = new HashSet<>();
@@ -83,27 +83,18 @@ public final class InMemoryNetwork {
 
     /** Silently drops all data from and to the instance with the given node id. */
     public void unplug(String node) {
-        withLock(() -> unpluggedNodes.add(node));
+        lock.run(() -> unpluggedNodes.add(node));
     }
 
     /** Reconnects the instance with the given node id. Data sent in the meantime is lost. */
     public void plugIn(String node) {
-        withLock(() -> unpluggedNodes.remove(node));
+        lock.run(() -> unpluggedNodes.remove(node));
     }
 
     private List<InMemoryPipe> findPipes(Predicate<InMemoryPipe> filter) {
         List<InMemoryPipe> found = new ArrayList<>();
-        withLock(() -> pipes.stream().filter(filter).forEach(found::add));
+        lock.run(() -> pipes.stream().filter(filter).forEach(found::add));
         return found;
-    }
-
-    private void withLock(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
-        } finally {
-            lock.unlock();
-        }
     }
 
     private void schedule(long at, Runnable action) {
@@ -122,7 +113,7 @@ public final class InMemoryNetwork {
 
         @Override
         public void listen(Acceptor acceptor) {
-            withLock(() -> endpoints.put(address(node), new Endpoint(node, acceptor)));
+            lock.run(() -> endpoints.put(address(node), new Endpoint(node, acceptor)));
         }
 
         @Override
@@ -130,7 +121,7 @@ public final class InMemoryNetwork {
             long arrival = time.now().nanos() + delay;
             schedule(
                     arrival,
-                    () -> withLock(() -> {
+                    () -> lock.run(() -> {
                         Endpoint remote = endpoints.get(address);
                         if (remote == null || unpluggedNodes.contains(node) || unpluggedNodes.contains(remote.node)) {
                             schedule(arrival, () -> listener.closed("nothing is listening at " + address + "."));
@@ -149,10 +140,10 @@ public final class InMemoryNetwork {
 
         @Override
         public void close() {
-            withLock(() -> endpoints.remove(address(node)));
+            lock.run(() -> endpoints.remove(address(node)));
             // Close after the write in progress, which a link's closing frame may be waiting for
             findPipes(pipe -> pipe.localNode.equals(node))
-                    .forEach(pipe -> withLock(
+                    .forEach(pipe -> lock.run(
                             () -> schedule(Math.max(time.now().nanos(), pipe.transmissionEndsAt), pipe::close)));
         }
     }
@@ -178,7 +169,7 @@ public final class InMemoryNetwork {
 
         @Override
         public void write(List<Frame> frames, Runnable written) {
-            withLock(() -> {
+            lock.run(() -> {
                 long now = time.now().nanos();
                 for (Frame frame : frames) {
                     transmissionEndsAt = Math.max(transmissionEndsAt, now) + transmissionNanos(size(frame));
@@ -210,7 +201,7 @@ public final class InMemoryNetwork {
         }
 
         private void end(String reason) {
-            withLock(() -> {
+            lock.run(() -> {
                 if (ended) {
                     return;
                 }

@@ -1,9 +1,8 @@
 package io.coordination.cache.internal;
 
+import io.coordination.runtime.internal.Mutex;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ public final class UnitOfWork {
     private final @Nullable UnitOfWork parent;
     private final long beganAt;
     private final boolean isReadOnly;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private CacheChanges pending = new CacheChanges();
     private @Nullable Outcome outcome;
     private volatile boolean hasChanges;
@@ -74,18 +73,18 @@ public final class UnitOfWork {
     }
 
     public boolean evicts(CacheSlot slot) {
-        return withLock(() -> pending.evicts(slot)) || parent != null && parent.evicts(slot);
+        return lock.call(() -> pending.evicts(slot)) || parent != null && parent.evicts(slot);
     }
 
     /** Returns the value that is held back for the slot. */
     public Optional<CacheValue> find(CacheSlot slot) {
-        return withLock(() -> Optional.ofNullable(pending.values.get(slot))
+        return lock.call(() -> Optional.ofNullable(pending.values.get(slot))
                 .or(() -> parent == null || pending.evicts(slot) ? Optional.empty() : parent.find(slot)));
     }
 
     /** Adds changes. Those that arrive after the end share its outcome, except that their evictions always apply. */
     public CacheChanges add(CacheChanges changes) {
-        return withLock(() -> {
+        return lock.call(() -> {
             boolean hasOnlyCommittedData = readsOnlyCommittedData() && !changes.hasEvictions();
             pending.addAll(changes);
             if (outcome != null) {
@@ -98,7 +97,7 @@ public final class UnitOfWork {
 
     /** Drops the values and keeps the evictions, because a part of the work was rolled back. */
     public void onPartialRollback() {
-        withLock(() -> {
+        lock.call(() -> {
             pending.discardValues(value -> true);
             return true;
         });
@@ -106,12 +105,12 @@ public final class UnitOfWork {
 
     /** Returns a copy of the evictions that are held back. */
     public CacheChanges evictions() {
-        return withLock(() -> pending.onlyEvictions());
+        return lock.call(() -> pending.onlyEvictions());
     }
 
     /** Ends the unit. Only the first outcome counts. */
     public CacheChanges end(Outcome result) {
-        return withLock(() -> {
+        return lock.call(() -> {
             outcome = outcome == null ? result : outcome;
             return release(outcome);
         });
@@ -129,14 +128,5 @@ public final class UnitOfWork {
         CacheChanges due = parent.add(released);
         boolean mayHaveCommitted = isIndependent || parent.suspensions.get() != parentSuspensionsAtBegin;
         return mayHaveCommitted && due.isEmpty() ? released.onlyEvictions() : due;
-    }
-
-    private <T> T withLock(Supplier<T> step) {
-        lock.lock();
-        try {
-            return step.get();
-        } finally {
-            lock.unlock();
-        }
     }
 }

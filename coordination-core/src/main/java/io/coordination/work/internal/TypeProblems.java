@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record TypeProblems(@Nullable String unreadable, List<String> ignoredFields) {
 
-    public static final TypeProblems NONE = new TypeProblems(null, List.of());
-
     /** @throws IllegalArgumentException if types are strict, and a part is unreadable */
     public void report(String subject, TypePolicy policy) {
         if (unreadable != null) {

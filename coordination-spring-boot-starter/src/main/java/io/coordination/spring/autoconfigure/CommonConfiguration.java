@@ -86,17 +86,14 @@ final class CommonConfiguration {
 
     @Bean
     LinkRuntime coordinationLinkRuntime(
-            CoordinationProperties properties,
-            ConfigurableListableBeanFactory beans,
-            Environment environment,
-            ObjectProvider<PeerChannel> channel,
-            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
-            ObjectProvider<InstanceCoordinator> coordinators) {
+            CoordinationProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
         return new LinkRuntime(
                 () -> new ExpectedUse(beans, environment).needsLinks(properties),
                 UsedBeans.of(beans),
-                channel,
-                List.of(synchronizers, coordinators));
+                beans.getBeanProvider(PeerChannel.class),
+                List.of(
+                        beans.getBeanProvider(CrossInstanceSynchronizer.class),
+                        beans.getBeanProvider(InstanceCoordinator.class)));
     }
 
     @Bean

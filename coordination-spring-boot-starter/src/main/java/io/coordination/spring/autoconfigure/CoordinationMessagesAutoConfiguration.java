@@ -42,7 +42,6 @@ import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -60,6 +59,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -145,30 +145,21 @@ public final class CoordinationMessagesAutoConfiguration {
             TypePolicy typePolicy,
             WorkContext work,
             LinkRuntime links,
-            ObjectProvider<CrossInstanceSynchronizer> synchronizers,
-            ObjectProvider<Subscriber<?>> subscribers,
-            ObjectProvider<PayloadCodec> codec,
-            ObjectProvider<DurableTopics> durable,
-            ObjectProvider<StoredTopics> stored,
-            ObjectProvider<LocalInstance> instance,
-            ObjectProvider<Channel> channels,
             ConfigurableApplicationContext context) {
         Environment environment = context.getEnvironment();
         List<String> expectedTopics = context.containsBeanDefinition("coordinationDurableTopics")
                 ? new ExpectedUse(context.getBeanFactory(), environment).durableTopics()
                 : List.of();
-        // Spring's transactions are an optional library, so they cannot be a parameter
-        BooleanSupplier hasManager =
-                () -> context.getBeanProvider(PlatformTransactionManager.class).getIfUnique() != null;
+        // Unlike injected providers, these also list the beans that are no candidates for injection
         MessageRuntime.Parts parts = new MessageRuntime.Parts(
-                synchronizers,
-                subscribers,
-                codec,
-                durable,
-                stored,
-                instance,
-                channels,
-                hasManager,
+                context.getBeanProvider(CrossInstanceSynchronizer.class),
+                context.getBeanProvider(ResolvableType.forRawClass(Subscriber.class)),
+                context.getBeanProvider(PayloadCodec.class),
+                context.getBeanProvider(DurableTopics.class),
+                context.getBeanProvider(StoredTopics.class),
+                context.getBeanProvider(LocalInstance.class),
+                context.getBeanProvider(Channel.class),
+                () -> context.getBeanProvider(PlatformTransactionManager.class).getIfUnique() != null,
                 UsedBeans.of(context));
         MessageRuntime runtime = new MessageRuntime(
                 properties, environment, new Messaging(typePolicy, work), links.gate, expectedTopics, parts);

@@ -33,12 +33,18 @@ public final class ExactlyOnceAutoConfiguration {
             CoordinationProperties properties,
             LocalInstance instance,
             ApplicationContext context,
-            ObjectProvider<Inbox> inboxes,
             ObjectProvider<Outbox> outbox,
             ObjectProvider<TableInitializerBean> tables) {
         String application = Objects.requireNonNullElse(
                 properties.jdbc().application(), context.getEnvironment().getProperty("spring.application.name", ""));
         return new InboxRuntime(
-                messages, properties, instance, application, UsedBeans.of(context), inboxes, outbox, tables);
+                messages,
+                properties,
+                instance,
+                application,
+                UsedBeans.of(context),
+                context.getBeanProvider(Inbox.class),
+                outbox,
+                tables);
     }
 }

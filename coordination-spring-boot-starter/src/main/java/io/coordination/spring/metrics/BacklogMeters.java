@@ -7,6 +7,7 @@ import io.coordination.durable.ListenerBacklog;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.time.Scheduler;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -44,7 +44,7 @@ public final class BacklogMeters implements SmartLifecycle {
     private final Executor executor = Workers.onDemand("coordination-backlog-meters");
 
     /** Guards {@link #gauges}, because a query from before a restart of this bean may still be running. */
-    private final ReentrantLock updateLock = new ReentrantLock();
+    private final Mutex updateLock = new Mutex();
 
     private final Map<ListenerKey, List<Meter>> gauges = new HashMap<>();
     private volatile Reading latest = new Reading(Map.of(), 0);
@@ -105,8 +105,7 @@ public final class BacklogMeters implements SmartLifecycle {
             ListenerKey key = stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.from(backlog) : ListenerKey.OTHER;
             stats.merge(key, BacklogStats.from(backlog), BacklogStats::plus);
         }
-        updateLock.lock();
-        try {
+        updateLock.run(() -> {
             latest = new Reading(stats, time.nanos());
             gauges.forEach((key, meters) -> {
                 if (!stats.containsKey(key)) {
@@ -115,9 +114,7 @@ public final class BacklogMeters implements SmartLifecycle {
             });
             gauges.keySet().retainAll(stats.keySet());
             stats.keySet().forEach(key -> gauges.computeIfAbsent(key, added -> register(added, registry)));
-        } finally {
-            updateLock.unlock();
-        }
+        });
     }
 
     private List<Meter> register(ListenerKey key, MeterRegistry registry) {

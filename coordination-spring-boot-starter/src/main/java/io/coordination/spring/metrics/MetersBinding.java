@@ -21,7 +21,9 @@ import io.coordination.state.AtomicStateManager;
 import io.coordination.timer.internal.TimerService;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
@@ -129,25 +131,16 @@ public final class MetersBinding implements SmartInitializingSingleton {
             if (broker == null) {
                 return;
             }
-            String framesDescription = "Browser frames exchanged between this instance and other instances";
-            meters.with("outcome", "sent")
-                    .counter(
-                            "frames",
-                            framesDescription,
-                            broker,
-                            bean -> bean.counts().sent());
-            meters.with("outcome", "received")
-                    .counter(
-                            "frames",
-                            framesDescription,
-                            broker,
-                            bean -> bean.counts().received());
-            meters.with("outcome", "dropped")
-                    .counter(
-                            "frames",
-                            framesDescription,
-                            broker,
-                            bean -> bean.counts().dropped());
+            BiConsumer<String, ToDoubleFunction<SpanningBroker>> frames =
+                    (outcome, count) -> meters.with("outcome", outcome)
+                            .counter(
+                                    "frames",
+                                    "Browser frames exchanged between this instance and other instances",
+                                    broker,
+                                    count);
+            frames.accept("sent", bean -> bean.counts().sent());
+            frames.accept("received", bean -> bean.counts().received());
+            frames.accept("dropped", bean -> bean.counts().dropped());
             meters.counter(
                     "subscriptions.refused",
                     "Subscriptions that were not propagated to other instances",

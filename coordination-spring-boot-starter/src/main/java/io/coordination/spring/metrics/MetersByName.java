@@ -1,11 +1,11 @@
 package io.coordination.spring.metrics;
 
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.spring.internal.context.LimitedNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ final class MetersByName<M> {
     private final Supplier<M> metersFactory;
     private final BiConsumer<M, Meters> registrar;
     private final ConcurrentHashMap<String, M> byName = new ConcurrentHashMap<>();
-    private final ReentrantLock registrationLock = new ReentrantLock();
+    private final Mutex registrationLock = new Mutex();
     private volatile @Nullable Meters boundMeters;
 
     /**
@@ -47,8 +47,7 @@ final class MetersByName<M> {
      * @throws IllegalStateException if the meters are already bound to a registry
      */
     void bindTo(Meters target) {
-        registrationLock.lock();
-        try {
+        registrationLock.run(() -> {
             if (boundMeters != null) {
                 throw new IllegalStateException("The " + kind
                         + " meters are already registered. Use a composite registry to publish them to several"
@@ -56,9 +55,7 @@ final class MetersByName<M> {
             }
             boundMeters = target;
             byName.forEach((tagValue, meters) -> registrar.accept(meters, target.with(tag, tagValue)));
-        } finally {
-            registrationLock.unlock();
-        }
+        });
     }
 
     /** Returns the name itself, or the shared name if there are too many names. */
@@ -78,8 +75,7 @@ final class MetersByName<M> {
     }
 
     private M add(String tagValue) {
-        registrationLock.lock();
-        try {
+        return registrationLock.call(() -> {
             M existing = byName.get(tagValue);
             if (existing != null) {
                 return existing;
@@ -91,9 +87,7 @@ final class MetersByName<M> {
             }
             byName.put(tagValue, added);
             return added;
-        } finally {
-            registrationLock.unlock();
-        }
+        });
     }
 
     static void increment(@Nullable Counter meter) {

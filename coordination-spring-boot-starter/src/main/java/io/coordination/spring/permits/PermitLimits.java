@@ -13,6 +13,7 @@ import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.spring.method.LockNameListener;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -60,7 +60,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
 
     private final Map<String, Integer> localLimits = new ConcurrentHashMap<>();
     private final Map<ProcessId, Map<String, Integer>> remoteLimits = new ConcurrentHashMap<>();
-    private final ReentrantLock updateLock = new ReentrantLock();
+    private final Mutex updateLock = new Mutex();
     private Set<Disagreement> reported = Set.of();
     private volatile @Nullable Channel channel;
 
@@ -132,8 +132,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
      */
     private void sendLimitsTo(String node) {
         Channel links = Objects.requireNonNull(channel);
-        updateLock.lock();
-        try {
+        updateLock.run(() -> {
             WireWriter body = new WireWriter();
             localLimits.forEach((name, permits) -> {
                 if (permits != 1 && body.length() < BODY_SIZE_THRESHOLD) {
@@ -144,9 +143,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
             if (body.length() > 0 && links.hasReceiver(node, DESTINATION)) {
                 links.send(node, Lane.DATA, DESTINATION, body.body());
             }
-        } finally {
-            updateLock.unlock();
-        }
+        });
     }
 
     private void onLimitsReceived(ProcessId from, Body body) throws MalformedMessageException {
@@ -161,8 +158,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     }
 
     private void warnAboutNewDisagreements() {
-        updateLock.lock();
-        try {
+        updateLock.run(() -> {
             List<Disagreement> current = disagreements();
             for (Disagreement disagreement : current) {
                 if (!reported.contains(disagreement)) {
@@ -179,8 +175,6 @@ public final class PermitLimits implements LockObserver, LockNameListener {
                 }
             }
             reported = Set.copyOf(current);
-        } finally {
-            updateLock.unlock();
-        }
+        });
     }
 }

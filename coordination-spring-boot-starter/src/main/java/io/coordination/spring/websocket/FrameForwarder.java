@@ -9,6 +9,7 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.runtime.internal.WarningLimit;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
@@ -43,7 +43,7 @@ final class FrameForwarder {
     private final WarningLimit warning = new WarningLimit();
 
     /** Prevents the parts of different frames from being interleaved. */
-    private final ReentrantLock multipartLock = new ReentrantLock();
+    private final Mutex multipartLock = new Mutex();
 
     private long largeFrameCount;
 
@@ -76,12 +76,7 @@ final class FrameForwarder {
             send(targets, 0, frame);
             return;
         }
-        multipartLock.lock();
-        try {
-            send(targets, ++largeFrameCount, frame);
-        } finally {
-            multipartLock.unlock();
-        }
+        multipartLock.run(() -> send(targets, ++largeFrameCount, frame));
     }
 
     private void send(List<ProcessId> targets, long frameNumber, byte[] frame) {

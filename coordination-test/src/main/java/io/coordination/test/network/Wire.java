@@ -1,5 +1,6 @@
 package io.coordination.test.network;
 
+import io.coordination.runtime.internal.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -10,7 +11,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
 /**
@@ -23,7 +23,7 @@ public final class Wire implements AutoCloseable {
 
     private final ServerSocket server;
     private final IntSupplier targetPort;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private final Condition changed = lock.newCondition();
     private final Set<Socket> sockets = new HashSet<>();
     private boolean cut;
@@ -59,15 +59,12 @@ public final class Wire implements AutoCloseable {
 
     /** Closes all open connections, and any new ones until {@link #heal} is called. */
     public void cut() {
-        lock.lock();
-        try {
+        lock.run(() -> {
             cut = true;
             sockets.forEach(Wire::close);
             sockets.clear();
             changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /**
@@ -77,14 +74,11 @@ public final class Wire implements AutoCloseable {
      * @param inbound whether to hold back data to the connecting side
      */
     public void silence(boolean outbound, boolean inbound) {
-        lock.lock();
-        try {
+        lock.run(() -> {
             silentOutbound = outbound;
             silentInbound = inbound;
             changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Delays data by the given time in each direction, to simulate a distant server. */
@@ -94,12 +88,7 @@ public final class Wire implements AutoCloseable {
 
     /** Resumes forwarding all traffic. */
     public void heal() {
-        lock.lock();
-        try {
-            cut = false;
-        } finally {
-            lock.unlock();
-        }
+        lock.run(() -> cut = false);
         silence(false, false);
     }
 
@@ -163,40 +152,31 @@ public final class Wire implements AutoCloseable {
 
     /** Blocks while this direction is silenced. Returns false if the connection was closed. */
     private boolean awaitForwarding(boolean outbound, Socket socket) {
-        lock.lock();
-        try {
+        return lock.call(() -> {
             while ((outbound ? silentOutbound : silentInbound) && !socket.isClosed()) {
                 changed.awaitUninterruptibly();
             }
             return !socket.isClosed();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private boolean add(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
-        lock.lock();
-        try {
+        return lock.call(() -> {
             if (cut) {
                 close(socket);
                 return false;
             }
             return sockets.add(socket);
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private void remove(Socket socket) {
-        lock.lock();
-        try {
+        lock.run(() -> {
             close(socket);
             sockets.remove(socket);
             changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private static void close(Socket socket) {

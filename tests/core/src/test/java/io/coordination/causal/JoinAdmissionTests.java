@@ -27,7 +27,7 @@ class JoinAdmissionTests {
         Instances cluster = new Instances();
         AtomicBoolean isAdmitted = new AtomicBoolean();
         cluster.create("old", builder -> {
-                    builder.outbox = logThatOnlyAdmits(isAdmitted);
+                    builder.log = logThatOnlyAdmits(isAdmitted);
                     return builder;
                 })
                 .start();
@@ -43,11 +43,9 @@ class JoinAdmissionTests {
         return List.of(before, newcomer.synchronizer.status().state());
     }
 
-    private static Outbox logThatOnlyAdmits(AtomicBoolean isAdmitted) {
-        return (Outbox) Proxy.newProxyInstance(
-                Outbox.class.getClassLoader(),
-                new Class<?>[] {Outbox.class, MessageLog.class},
-                (proxy, method, arguments) -> {
+    private static MessageLog logThatOnlyAdmits(AtomicBoolean isAdmitted) {
+        return (MessageLog) Proxy.newProxyInstance(
+                MessageLog.class.getClassLoader(), new Class<?>[] {MessageLog.class}, (proxy, method, arguments) -> {
                     assertThat(method.getName()).isEqualTo("admit");
                     return isAdmitted.get();
                 });

@@ -279,6 +279,30 @@ class PublishingTests {
                 .isNotEmpty();
     }
 
+    @Test
+    void deadLetterHandlerDoesNotWaitForCapacity() {
+        cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+        AtomicReference<Instance> self = new AtomicReference<>();
+        PublishOptions patient = PublishOptions.defaults().withWaitAtMost(HOUR);
+        Instance instance = cluster.create(
+                "one",
+                builder -> builder.deadLetters(letter -> {
+                    Object unused = self.get().synchronizer.publish("failed", "notice", patient);
+                }));
+        self.set(instance);
+        instance.subscribe(Subscriber.of("topic", Integer.class, message -> {}));
+        instance.subscribe(Subscriber.of("failed", String.class, message -> handled.add(message.payload())));
+        instance.start();
+        cluster.awaitJoin();
+
+        for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
+            instance.publish("topic", "unreadable");
+        }
+        cluster.settle();
+
+        assertThat(handled).hasSize(MessageSettings.SMALLEST_WINDOW);
+    }
+
     /**
      * Returns the dead letters of a run in which each of three instances publishes one message for each order that it
      * receives, and all instances subscribe to those messages.

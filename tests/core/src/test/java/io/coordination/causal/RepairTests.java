@@ -96,6 +96,29 @@ class RepairTests {
         assertThat(receiver.events).isEmpty();
     }
 
+    @Test
+    void senderHearsOfProgressFourTimesAsOftenAsTheOthers() {
+        cluster.settings = MessageSettings.defaults().withWindow(16);
+        Instance sender = cluster.start("sender");
+        cluster.start("other");
+        Instance receiver = cluster.start("receiver", recordingSubscriber(new ArrayList<>()));
+        cluster.settle();
+        List<String> informed = new ArrayList<>();
+        cluster.links.extraLoss = (from, to, body) -> {
+            if (from.equals(receiver.self) && body.bytes()[0] == SyncWriter.DIGEST) {
+                informed.add(to.nodeId());
+            }
+            return false;
+        };
+
+        for (int i = 0; i < 16; i++) {
+            sender.publish("topic", "message");
+            cluster.advance(Duration.ofMillis(3));
+        }
+
+        assertThat(informed).containsExactly("sender", "sender", "sender", "other", "sender");
+    }
+
     private static boolean isJoinedDigest(ProcessId from, Body body) {
         try {
             return from.nodeId().equals("receiver")

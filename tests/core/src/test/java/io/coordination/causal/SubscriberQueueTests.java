@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.ProcessId;
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.SubscriberQueue.Batch;
-import io.coordination.causal.SubscriberQueue.Delivery;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Body;
@@ -86,8 +85,8 @@ class SubscriberQueueTests {
         List<String> senders = new ArrayList<>();
         while (queue.next(0) instanceof Batch batch) {
             started.add(batch);
-            batch.deliveries.forEach(
-                    delivery -> senders.add(delivery.id().sender().nodeId()));
+            batch.deliveries.forEach(delivery ->
+                    senders.add(delivery.message.published.id().sender().nodeId()));
         }
         return senders;
     }
@@ -127,7 +126,7 @@ class SubscriberQueueTests {
                 .isInstanceOfSatisfying(
                         Batch.class,
                         batch -> assertThat(batch.deliveries)
-                                .extracting(Delivery::id)
+                                .extracting(delivery -> delivery.message.published.id())
                                 .containsExactly(new MessageId(new ProcessId("a", 1), 1)));
     }
 

@@ -22,6 +22,7 @@ class LinkRunnerTests {
     private static final class TestPipe implements Pipe {
 
         private final Queue<Frame> frames = new ArrayDeque<>();
+        private final Queue<Runnable> deferredWrites = new ArrayDeque<>();
         private boolean shouldDelayNextWrite;
         private Runnable delayedCompletion = () -> {};
         private int writes;
@@ -40,6 +41,11 @@ class LinkRunnerTests {
                 onWritten.run();
             }
             depth--;
+        }
+
+        @Override
+        public void whenReady(Runnable task) {
+            deferredWrites.add(task);
         }
 
         @Override
@@ -105,9 +111,7 @@ class LinkRunnerTests {
         assertThat(returnPipe.frames).hasExactlyElementsOfTypes(Frame.Accepted.class, Frame.Ping.class);
     }
 
-    @Test
-    void synchronousWritesDoNotNest() {
-        TestPipe pipe = new TestPipe();
+    private LinkRunner connect(TestPipe pipe) {
         TestPipe returnPipe = new TestPipe();
         LinkRunner dialer = createRunner("a", "b");
         LinkRunner acceptor = createRunner("b", "");
@@ -117,8 +121,31 @@ class LinkRunnerTests {
             List.copyOf(pipe.frames).forEach(frame -> acceptor.received(pipe.frames.remove()));
             List.copyOf(returnPipe.frames).forEach(frame -> dialer.received(returnPipe.frames.remove()));
         }
-
         pipe.writes = 0;
+        return dialer;
+    }
+
+    @Test
+    void dataSharesTheNextWriteOfABusyPipe() {
+        TestPipe pipe = new TestPipe();
+        LinkRunner dialer = connect(pipe);
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(dialer.offer(Lane.DATA, new Destination("talk"), Body.of(new byte[1])))
+                    .isTrue();
+        }
+        assertThat(pipe.frames).isEmpty();
+        pipe.deferredWrites.remove().run();
+
+        assertThat(pipe.frames).hasSize(10);
+        assertThat(pipe.writes).isEqualTo(1);
+        assertThat(pipe.deferredWrites).isEmpty();
+    }
+
+    @Test
+    void synchronousWritesDoNotNest() {
+        TestPipe pipe = new TestPipe();
+        LinkRunner dialer = connect(pipe);
         pipe.shouldDelayNextWrite = true;
         List<Boolean> accepted = new ArrayList<>();
         for (int i = 0; i < 60; i++) {

@@ -84,7 +84,7 @@ class UnreadableMessagesTests {
 
         @Override
         public TypeProblems findProblems(Type type) {
-            return TypeProblems.NONE;
+            return new TypeProblems(null, List.of());
         }
     }
 

@@ -326,7 +326,7 @@ final class WalkInvariants {
             require(operation.notificationCount == 1 && operation.settledCount == 1, "%s never finished", operation);
         }
         require(walk.scheduler.registry.unstartedCount() == 0, "queued operations are left over");
-        require(walk.scheduler.occupiedSlots() == 0, "a slot was not released");
+        require(walk.scheduler.occupiedSlots == 0, "a slot was not released");
         for (int i = 0; i < 3; i++) {
             require(
                     walk.scheduler.registry.queue.holder("k" + i) == null,
@@ -334,7 +334,7 @@ final class WalkInvariants {
                     i,
                     walk.scheduler.registry.queue.holder("k" + i));
         }
-        require(walk.scheduler.registry.queue.keyCount() == 0, "a key was not released");
+        require(walk.scheduler.registry.queue.byKey.isEmpty(), "a key was not released");
         require(walk.scheduler.registry.active.isEmpty(), "an id is still in use");
         require(
                 walk.scheduler.registry.finishedIds.size() <= walk.rules.maxRetainedIds(),

@@ -83,7 +83,7 @@ final class LiveNode {
             // A woken caller retries immediately
             isWoken = false;
             Ticket currentTicket = ticket;
-            if (currentTicket != null && node.requester().claim(SEAT) != null) {
+            if (currentTicket != null && node.requester().claims.get(SEAT) != null) {
                 node.acquire(request(currentTicket, tick), response -> {}, ExplorationBounds.at(tick));
             }
         }
@@ -94,7 +94,7 @@ final class LiveNode {
     }
 
     private boolean tryApply(int event, int tick) {
-        Claim claim = node.requester().claim(SEAT);
+        Claim claim = node.requester().claims.get(SEAT);
         Ticket currentTicket = ticket;
         if (event >= 0) {
             node.receive(envelopes.get(event), ExplorationBounds.at(tick));
@@ -150,7 +150,7 @@ final class LiveNode {
 
     /** Returns a bit for each tick at which the node holds the lease unless another event occurs. */
     long heldAtTicks() {
-        Claim claim = node.requester().claim(SEAT);
+        Claim claim = node.requester().claims.get(SEAT);
         long heldAtTicks = 0;
         for (int tick = 0; claim != null && tick <= bounds.ticks(); tick++) {
             heldAtTicks |= PeerInternals.isHeld(claim, ExplorationBounds.at(tick)) ? 1L << tick : 0;
@@ -159,12 +159,12 @@ final class LiveNode {
     }
 
     long tokenBase() {
-        Claim claim = node.requester().claim(SEAT);
+        Claim claim = node.requester().claims.get(SEAT);
         return claim == null ? 0 : claim.tokenBase;
     }
 
     long tenure() {
-        Claim claim = node.requester().claim(SEAT);
+        Claim claim = node.requester().claims.get(SEAT);
         return claim == null || !claim.isHeld() ? 0 : claim.ticket.micros();
     }
 

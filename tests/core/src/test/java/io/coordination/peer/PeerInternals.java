@@ -13,7 +13,7 @@ public final class PeerInternals {
     public static int waiterCount(PeerLeaseStore store, Resource resource) {
         Voter voter = node(store).voter();
         VoterRecord record = voter == null ? null : voter.record(resource);
-        return record == null ? 0 : record.waiterCount();
+        return record == null ? 0 : record.queue.size();
     }
 
     /** Whether the process may act as the holder, according to whichever of its two clocks has advanced more. */

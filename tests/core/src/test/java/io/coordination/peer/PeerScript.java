@@ -278,7 +278,7 @@ final class PeerScript {
         }
 
         boolean isHolding() {
-            Claim claim = node().requester().claim(SEAT);
+            Claim claim = node().requester().claims.get(SEAT);
             return claim != null && PeerInternals.isHeld(claim, now());
         }
 
@@ -292,7 +292,7 @@ final class PeerScript {
 
         @SuppressWarnings("ReferenceEquality") // claims are compared by identity
         private void trackToken() {
-            Claim claim = node().requester().claim(SEAT);
+            Claim claim = node().requester().claims.get(SEAT);
             if (claim != null && claim != lastSeenClaim && PeerInternals.isHeld(claim, now())) {
                 lastSeenClaim = claim;
                 tokenDecreased |= claim.tokenBase <= lastToken;

@@ -496,7 +496,7 @@ final class PeerWalk {
 
         @Nullable
         Claim claim() {
-            return node == null ? null : node.requester().claim(SEAT);
+            return node == null ? null : node.requester().claims.get(SEAT);
         }
 
         void acquire() {

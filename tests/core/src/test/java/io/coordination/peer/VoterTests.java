@@ -96,7 +96,7 @@ class VoterTests {
                     .isInstanceOfSatisfying(
                             Refused.class,
                             refused -> assertThat(refused.reason()).contains("full"));
-            assertThat(seatRecord().waiterCount()).isEqualTo(VoterRecord.MAX_QUEUE_LENGTH);
+            assertThat(seatRecord().queue).hasSize(VoterRecord.MAX_QUEUE_LENGTH);
         }
         fixture.advance(1);
         assertThat(fixture.request("waiter-1", SEAT, 1, 2, false))

@@ -12,7 +12,6 @@ import io.coordination.jdbc.internal.lock.PostgresLockDialect;
 import io.coordination.jdbc.internal.lock.TakeRules;
 import io.coordination.lock.FencingToken;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * The statements that acquire locks and raise their tokens in one transaction. The last one yields the columns of a
@@ -29,22 +28,15 @@ record FencedGrant(TakeRules rules, String table, String usedAt, Sql digest) {
      */
     public record Steps(List<String> begin, List<Sql> statements) {}
 
-    /**
-     * Returns one result for each claim.
-     *
-     * @param fenced the claims whose tokens are raised if they are granted
-     * @param runner sends the steps in one round trip
-     */
-    public <T> List<T> run(
-            RollbackBehavior database, List<Claim> claims, List<Claim> fenced, Function<Steps, List<T>> runner) {
+    /** @param fenced the claims whose tokens are raised if they are granted */
+    Steps steps(RollbackBehavior database, List<Claim> claims, List<Claim> fenced) {
         if (database != RollbackBehavior.POSTGRESQL) {
-            return runner.apply(
-                    database == RollbackBehavior.MARIADB ? onMariaDb(claims, fenced) : onMySql(claims, fenced));
+            return database == RollbackBehavior.MARIADB ? onMariaDb(claims, fenced) : onMySql(claims, fenced);
         }
         PostgresDialect dialect = new PostgresDialect();
-        return runner.apply(onPostgres(
+        return onPostgres(
                 new PostgresLockDialect(dialect).takeAllSql(rules, claims, "*"),
-                dialect.in("owner", fenced.stream().map(Claim::owner).toList())));
+                dialect.in("owner", fenced.stream().map(Claim::owner).toList()));
     }
 
     /**

@@ -108,8 +108,8 @@ public final class GrantRaiser {
         sorted.sort(Comparator.comparing(Claim::id));
         List<Claim> raised = new ArrayList<>(sorted);
         raised.removeIf(claim -> !fenced.containsKey(claim.id()));
-        List<Taken> results = rows.toGrant(rules, fenced)
-                .run(jdbc.ask(RollbackBehavior::of), sorted, raised, steps -> send(jdbc, steps));
+        List<Taken> results =
+                send(jdbc, rows.toGrant(rules, fenced).steps(jdbc.ask(RollbackBehavior::of), sorted, raised));
         clearIfFull();
         List<LeaseRow> taken = new ArrayList<>();
         for (Taken result : results) {

@@ -16,6 +16,7 @@ import io.coordination.lock.Resource;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.spring.job.CronTimes;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
@@ -27,7 +28,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -51,7 +51,7 @@ public final class ProgrammaticJobs implements JobScheduler {
     private final Executor threads;
     private final boolean runsMissedTicks;
     private final FailureLog failures = new FailureLog(log);
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
 
     // Guarded by the lock
     private final Map<String, Job> jobs = new HashMap<>();
@@ -77,23 +77,19 @@ public final class ProgrammaticJobs implements JobScheduler {
 
     /** Must be called after the annotated jobs have been added, so that a duplicate name is noticed. Idempotent. */
     public void start() {
-        lock.lock();
-        try {
+        lock.run(() -> {
             if (!isStarted) {
                 isStarted = true;
                 jobs.keySet().forEach(this::requireUnusedName);
                 jobs.values().forEach(Job::register);
             }
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     @Override
     public void schedule(JobDefinition definition, Runnable task) {
         Job job = new Job(definition, Objects.requireNonNull(task, "task"));
-        lock.lock();
-        try {
+        lock.run(() -> {
             Job previous = jobs.get(definition.name());
             if (previous != null && previous.definition.equals(definition)) {
                 previous.task = task;
@@ -112,9 +108,7 @@ public final class ProgrammaticJobs implements JobScheduler {
                 job.register();
             }
             jobs.put(definition.name(), job);
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private void requireUnusedName(String name) {
@@ -127,16 +121,13 @@ public final class ProgrammaticJobs implements JobScheduler {
 
     @Override
     public boolean remove(String name) {
-        lock.lock();
-        try {
+        return lock.call(() -> {
             Job removed = jobs.remove(name);
             if (removed != null) {
                 removed.registration.cancel();
             }
             return removed != null;
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private static Schedule toSchedule(JobDefinition.Trigger trigger) {

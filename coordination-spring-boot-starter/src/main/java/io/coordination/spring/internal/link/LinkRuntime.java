@@ -71,7 +71,6 @@ public final class LinkRuntime implements FeatureRuntime {
      * created. Closes them and the port while the context is stopped, as a checkpoint requires.
      */
     private CoordinationLifecycle addLinks(Lifecycles lifecycles, Runnable open) {
-
         lifecycles
                 .add("Port", Phases.SOCKETS)
                 .behind(gate)
@@ -96,8 +95,8 @@ public final class LinkRuntime implements FeatureRuntime {
 
     /** Returns the runtime of links to instances that register in the store. */
     public FeatureRuntime discovered(Supplier<Discovery> discovery, NodeIdClaim claim) {
-        return lifecycles -> addLinks(
-                        lifecycles, () -> discovery.get().channel().start())
+        Runnable open = () -> discovery.get().channel().start();
+        return lifecycles -> addLinks(lifecycles, open)
                 .onEveryStart(() -> {
                     Lifecycles.atMost(STORE_TIMEOUT, discovery.get().register()).join();
                     // The registration protects the node id from now on

@@ -7,10 +7,10 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Mutex;
 import io.coordination.spring.internal.link.LocalInstance;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -27,7 +27,7 @@ public final class WakeUpSubscription implements AutoCloseable {
     private final SharedWakeUps wakeUps;
     private final Supplier<DistributedLockManager> locks;
     private final SerialTask task;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
 
     private volatile boolean hasWaited;
     private volatile boolean isSubscribed;
@@ -79,25 +79,19 @@ public final class WakeUpSubscription implements AutoCloseable {
         boolean wasNeeded = hasWaited;
         hasWaited = false;
         boolean isNeeded = wasNeeded || findAwaited().findAny().isPresent();
-        lock.lock();
-        try {
+        lock.run(() -> {
             setSubscribed(!isSuspended && (isKept || isNeeded));
             if (isSubscribed && !isKept) {
                 task.requestAfter(CHECK_INTERVAL);
             }
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private void update(Runnable change) {
-        lock.lock();
-        try {
+        lock.run(() -> {
             change.run();
             setSubscribed(!isSuspended && (isKept || isSubscribed));
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     private void setSubscribed(boolean value) {

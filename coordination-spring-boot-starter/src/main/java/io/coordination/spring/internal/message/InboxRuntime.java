@@ -51,7 +51,6 @@ public record InboxRuntime(
     }
 
     private List<InboxCleanup> createCleanups() {
-
         return inboxes.stream()
                 .filter(JdbcInbox.class::isInstance)
                 .map(inbox -> new InboxCleanup(

@@ -300,7 +300,6 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         if (stored != null && !stored.readAtStartup().isEmpty()) {
             createSynchronizers();
         }
-
         lifecycles
                 .add("Messages", Phases.MESSAGES)
                 .behind(links)
@@ -321,7 +320,6 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     private void start() {
         parts.subscribers().orderedStream().forEach(this::addBean);
         topics.obtain().validate(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
-
         // An application without subscribers may have several synchronizers
         CrossInstanceSynchronizer synchronizer = subscribers.isEmpty()
                 ? parts.synchronizers().getIfUnique()

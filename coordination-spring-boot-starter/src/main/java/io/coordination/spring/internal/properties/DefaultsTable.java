@@ -25,8 +25,6 @@ public final class DefaultsTable {
 
     private static final String V2_RESOURCE = "io/coordination/spring/internal/defaults-v2.properties";
 
-    private static final Map<?, ?> V2 = readV2();
-
     private DefaultsTable() {}
 
     /**
@@ -34,13 +32,11 @@ public final class DefaultsTable {
      * declared with the properties.
      */
     public static ConfigurationPropertySource selectedBy(Binder application) {
-        return new MapConfigurationPropertySource(configuredVersion(application).equals("v2") ? V2 : Map.of());
-    }
-
-    private static Map<?, ?> readV2() {
         try {
-            return PropertiesLoaderUtils.loadProperties(
-                    new ClassPathResource(V2_RESOURCE, DefaultsTable.class.getClassLoader()));
+            return new MapConfigurationPropertySource(
+                    configuredVersion(application).equals("v2")
+                            ? PropertiesLoaderUtils.loadProperties(new ClassPathResource(V2_RESOURCE))
+                            : Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(V2_RESOURCE + " could not be read from the jar of the starter.", e);
         }

@@ -72,7 +72,6 @@ public record TimerRuntime(
     /** Creates and checks the tables, and then runs a further check. Fails only if the database responds. */
     public void requireAtStartup(Runnable check) {
         TimerService found = service();
-
         DataSource dataSource = dataSource();
         if (topicTables.getIfAvailable() == null) {
             databases.createTables(Feature.OUTBOX, dataSource);

@@ -1,0 +1,29 @@
+package io.coordination.runtime.internal;
+
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A lock for blocks of code. Unlike {@code synchronized}, it does not pin a virtual thread. */
+public final class Mutex extends ReentrantLock {
+
+    private static final long serialVersionUID = 1L;
+
+    public <T extends @Nullable Object> T call(Supplier<T> block) {
+        lock();
+        try {
+            return block.get();
+        } finally {
+            unlock();
+        }
+    }
+
+    public void run(Runnable block) {
+        lock();
+        try {
+            block.run();
+        } finally {
+            unlock();
+        }
+    }
+}
