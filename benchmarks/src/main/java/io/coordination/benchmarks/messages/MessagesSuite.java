@@ -194,7 +194,8 @@ public final class MessagesSuite {
         page.addParagraph("A message lists only the members from which its sender has received something since"
                 + " its previous message (one member here), and omits idle members."
                 + " Progress reports list all members. They are sent to each member 0.1 s after a"
-                + " message was handled (0.5 s with 50 members), or after every 256 messages from one sender.");
+                + " message was handled (0.5 s with 50 members), or after every 1,024 messages from one sender."
+                + " That sender gets one after every 256.");
     }
 
     private void measureUnderLoad(MessagingComparison comparison) throws Exception {
