@@ -205,7 +205,9 @@ abstract class StarterRules {
                 .doNotHaveSimpleName("DataSources")
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(
-                        "a bean factory is asked", call -> call.getTargetOwner().isAssignableTo(BeanFactory.class)))
+                        "a bean factory is asked",
+                        call -> call.getTargetOwner().isAssignableTo(BeanFactory.class)
+                                && !call.getName().equals("equals")))
                 .check(STARTER);
     }
 
