@@ -28,6 +28,14 @@ record HandlerCall(
         Observers<MessageObserver> observers,
         TimeSource time) {
 
+    /** Set while the current thread is running a handler. */
+    private static final ThreadLocal<Boolean> HANDLING = new ThreadLocal<>();
+
+    /** Returns whether the calling thread is running a handler of any synchronizer. */
+    static boolean isHandling() {
+        return Boolean.TRUE.equals(HANDLING.get());
+    }
+
     PayloadReader createReader(Subscriber<?> subscriber, List<Type> topicTypes) {
         return new PayloadReader(subscriber, topicTypes, payloads.codec(), payloads.messaging());
     }
@@ -45,7 +53,7 @@ record HandlerCall(
             Stopwatch stopwatch) {
         Published message = unhandled.published;
         MessageId id = message.id();
-        Envelope envelope = null;
+        Envelope envelope = new Envelope(id, message.payload(), null);
         boolean isForwarded = subscriber.type() == Envelope.class;
         T payload;
         try {
@@ -60,8 +68,7 @@ record HandlerCall(
             }
             payload = decoded;
         } catch (Throwable unreadable) {
-            Body content = envelope == null ? message.payload() : envelope.payload();
-            handleAsDeadLetter(subscriber, message, content, 0, unreadable, stopwatch);
+            handleAsDeadLetter(subscriber, message, envelope, 0, unreadable, stopwatch);
             return true;
         }
         Headers headers = isForwarded ? message.headers() : message.headers().withoutOwn();
@@ -80,7 +87,7 @@ record HandlerCall(
         if (attempt < subscriber.options().attempts()) {
             return false;
         }
-        handleAsDeadLetter(subscriber, message, envelope.payload(), attempt, failure, stopwatch);
+        handleAsDeadLetter(subscriber, message, envelope, attempt, failure, stopwatch);
         return true;
     }
 
@@ -99,6 +106,7 @@ record HandlerCall(
         boolean isInternal = subscriber.type() == Body.class || subscriber.type() == Envelope.class;
         WorkContext context =
                 isInternal ? WorkContext.NONE : payloads.messaging().context();
+        HANDLING.set(true);
         new RunningListener(subscriber.name(), stableId).enter();
 
         try {
@@ -114,6 +122,7 @@ record HandlerCall(
             return failure;
         } finally {
             RunningListener.leave();
+            HANDLING.set(false);
         }
     }
 
@@ -134,12 +143,12 @@ record HandlerCall(
     private void handleAsDeadLetter(
             Subscriber<?> subscriber,
             Published message,
-            Body content,
+            Envelope envelope,
             int attempts,
             Throwable cause,
             Stopwatch stopwatch) {
         // Copy the payload, because dead letters are retained for a long time
-        Body payload = Body.of(content.bytes());
+        Body payload = Body.of(envelope.payload().bytes());
         DeadLetter letter = new DeadLetter(
                 subscriber.name(), message.topic(), message.id(), payload, attempts, cause, message.headers());
         observers.tell(observer -> observer.deadLetter(letter));

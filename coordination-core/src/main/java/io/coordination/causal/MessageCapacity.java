@@ -29,7 +29,7 @@ final class MessageCapacity {
      * them.
      */
     void reserve(String topic, Body payload, PublishOptions options) {
-        Duration timeout = SubscriberQueue.isHandling() ? Duration.ZERO : options.waitAtMost();
+        Duration timeout = HandlerCall.isHandling() ? Duration.ZERO : options.waitAtMost();
 
         InterruptedException interrupt = null;
         try {

@@ -78,7 +78,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private CompletionStage<MessageId> send(String topic, Body body, PublishOptions options) {
-        boolean isInHandler = SubscriberQueue.isHandling();
+        boolean isInHandler = HandlerCall.isHandling();
         Publication publication = stepper.take(now -> publications.offer(topic, body, options, isInHandler, now));
         if (publication.isDeferred) {
             return publication.confirmed;

@@ -27,7 +27,7 @@ final class ProcessMap<V> {
         return sorted.size();
     }
 
-    /** Returns the values in the order of their processes. The list is never changed, and must not be. */
+    /** Returns the values in the order of their processes. The list is a snapshot, which callers must not change. */
     List<V> values() {
         return sorted;
     }

@@ -202,7 +202,7 @@ final class RemoteProcess {
         return entry != null && entry.isLinked();
     }
 
-    /** Returns the progress of the process with the local messages, which each publish asks for. */
+    /** Returns the progress of the process with the local messages. It is cached, because each publish reads it. */
     Progress ownProgress() {
         return ownProgress;
     }

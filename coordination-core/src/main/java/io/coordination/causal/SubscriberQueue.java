@@ -38,9 +38,6 @@ final class SubscriberQueue {
 
     private static final long WORKER_RETRY_DELAY_NANOS = 1_000_000_000;
 
-    /** Set while the current thread is running a batch. */
-    private static final ThreadLocal<Boolean> HANDLING = new ThreadLocal<>();
-
     final Subscriber<?> subscriber;
     final List<Batch> running = new ArrayList<>();
 
@@ -75,11 +72,6 @@ final class SubscriberQueue {
         this.subscriber = subscriber;
         this.handlerCall = handlerCall;
         this.reader = handlerCall.createReader(subscriber, List.of());
-    }
-
-    /** Whether the calling thread delivers messages for any synchronizer, and so must not wait for capacity. */
-    static boolean isHandling() {
-        return Boolean.TRUE.equals(HANDLING.get());
     }
 
     /** Queues a message. Returns false if it is already included in the state transferred to the subscriber. */
@@ -346,7 +338,6 @@ final class SubscriberQueue {
 
         @Override
         public void run() {
-            HANDLING.set(true);
             try {
                 HandlerCall.Stopwatch stopwatch = new HandlerCall.Stopwatch(handlerCall.time());
                 boolean shouldContinue = true;
@@ -366,7 +357,6 @@ final class SubscriberQueue {
                             && stopwatch.nanos() < BATCH_TIME_LIMIT_NANOS;
                 }
             } finally {
-                HANDLING.set(false);
                 body.leave();
             }
         }

@@ -179,7 +179,7 @@ final class BatchDispatcher {
                 dispatchReplies(recordResponses(batch, sent));
             } else {
                 InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT_NANOS);
-                lock.call(() -> inFlightBatches.add(inFlight));
+                lock.run(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
                 Object unusedStage = CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
                         .whenComplete((ignored, failure) -> completeBatch(inFlight));

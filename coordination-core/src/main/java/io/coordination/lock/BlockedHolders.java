@@ -73,7 +73,7 @@ final class BlockedHolders implements LongWaits {
 
         @Override
         public void close() {
-            lock.call(() -> remove(this));
+            lock.run(() -> remove(this));
         }
     }
 

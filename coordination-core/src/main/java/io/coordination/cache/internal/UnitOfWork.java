@@ -97,10 +97,7 @@ public final class UnitOfWork {
 
     /** Drops the values and keeps the evictions, because a part of the work was rolled back. */
     public void onPartialRollback() {
-        lock.call(() -> {
-            pending.discardValues(value -> true);
-            return true;
-        });
+        lock.run(() -> pending.discardValues(value -> true));
     }
 
     /** Returns a copy of the evictions that are held back. */

@@ -69,15 +69,11 @@ public final class Headers extends AbstractMap<String, String> {
 
     /** Returns a copy without the library's own headers. */
     public Headers withoutOwn() {
-        if (values.isEmpty()) {
+        if (values.isEmpty() || values.keySet().stream().noneMatch(Headers::isOwn)) {
             return this;
         }
-        SortedMap<String, String> kept = new TreeMap<>();
-        values.forEach((name, value) -> {
-            if (!isOwn(name)) {
-                kept.put(name, value);
-            }
-        });
+        SortedMap<String, String> kept = new TreeMap<>(values);
+        kept.keySet().removeIf(Headers::isOwn);
         return kept.isEmpty() ? NONE : new Headers(kept, isRequired);
     }
 

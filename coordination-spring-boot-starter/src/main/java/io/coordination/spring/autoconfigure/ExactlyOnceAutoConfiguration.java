@@ -9,7 +9,6 @@ import io.coordination.spring.internal.message.InboxRuntime;
 import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.store.TableInitializerBean;
 import java.util.Objects;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -32,9 +31,7 @@ public final class ExactlyOnceAutoConfiguration {
             MessageRuntime messages,
             CoordinationProperties properties,
             LocalInstance instance,
-            ApplicationContext context,
-            ObjectProvider<Outbox> outbox,
-            ObjectProvider<TableInitializerBean> tables) {
+            ApplicationContext context) {
         String application = Objects.requireNonNullElse(
                 properties.jdbc().application(), context.getEnvironment().getProperty("spring.application.name", ""));
         return new InboxRuntime(
@@ -44,7 +41,7 @@ public final class ExactlyOnceAutoConfiguration {
                 application,
                 UsedBeans.of(context),
                 context.getBeanProvider(Inbox.class),
-                outbox,
-                tables);
+                context.getBeanProvider(Outbox.class),
+                context.getBeanProvider(TableInitializerBean.class));
     }
 }

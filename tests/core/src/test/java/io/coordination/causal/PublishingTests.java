@@ -3,6 +3,7 @@ package io.coordination.causal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coordination.Mutant;
 import io.coordination.causal.Instances.Instance;
@@ -279,28 +280,34 @@ class PublishingTests {
                 .isNotEmpty();
     }
 
+    /** Unlike a listener, it is not called again, so a refusal would lose the dead letter. */
     @Test
-    void deadLetterHandlerDoesNotWaitForCapacity() {
+    void deadLetterHandlerWaitsForCapacity() {
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+        cluster.start("slow", initiallyFailingSubscriber());
         AtomicReference<Instance> self = new AtomicReference<>();
+        AtomicReference<Throwable> refusal = new AtomicReference<>();
         PublishOptions patient = PublishOptions.defaults().withWaitAtMost(HOUR);
         Instance instance = cluster.create(
                 "one",
                 builder -> builder.deadLetters(letter -> {
-                    Object unused = self.get().synchronizer.publish("failed", "notice", patient);
+                    // Ends the wait, which would block the only thread
+                    Thread.currentThread().interrupt();
+                    refusal.set(catchThrowable(() -> self.get().synchronizer.publish("topic", "notice", patient)));
+                    Thread.interrupted();
                 }));
         self.set(instance);
-        instance.subscribe(Subscriber.of("topic", Integer.class, message -> {}));
-        instance.subscribe(Subscriber.of("failed", String.class, message -> handled.add(message.payload())));
+        instance.subscribe(Subscriber.of("numbers", Integer.class, message -> {}));
         instance.start();
-        cluster.awaitJoin();
-
+        Instance sender = cluster.start("sender");
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
-            instance.publish("topic", "unreadable");
+            instance.publish("topic", "fills the window");
         }
+
+        sender.publish("numbers", "unreadable");
         cluster.settle();
 
-        assertThat(handled).hasSize(MessageSettings.SMALLEST_WINDOW);
+        assertThat(refusal.get()).hasCauseInstanceOf(InterruptedException.class);
     }
 
     /**

@@ -146,7 +146,7 @@ public final class AnnotationValidator {
         for (Method method : bean.methods()) {
             String location = "bean \"" + beanName + "\", " + MethodNames.describe(method, type);
             List<String> methodProblems = new ArrayList<>();
-            if (beans.getBeanProvider(MissingStore.class).getIfAvailable() != null
+            if (beans.containsBean("coordinationMissingStore")
                     && AnnotationIndex.isPresent(
                             method, List.of(WithLock.class, LeaderOnly.class, CausalListener.class))) {
                 throw MissingStore.failure(MethodNames.describe(method, type));

@@ -47,14 +47,13 @@ public final class TimersAutoConfiguration {
     /** An application that looks up its timers later gets the same errors from its first call. */
     @Bean
     FeatureRuntime coordinationTimerChecks(
-            ConfigurableListableBeanFactory beans,
-            ObjectProvider<SharedStates> states,
-            ObjectProvider<TimerRuntime> runtime) {
+            ConfigurableListableBeanFactory beans, ObjectProvider<TimerRuntime> runtime) {
         return lifecycles -> {
             for (StateDefinition<?, ?> definition :
                     beans.getBeansOfType(StateDefinition.class, false, false).values()) {
                 if (definition.hasTimeouts()) {
-                    states.getIfUnique(() -> {
+                    beans.getBeanProvider(SharedStates.class)
+                            .getIfUnique(() -> {
                                 throw new IllegalStateException(
                                         "The timeouts of \"" + definition.name()
                                                 + "\" need shared states in a database. Add spring-boot-starter-jdbc and a DataSource.");
