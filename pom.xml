@@ -659,7 +659,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Signs the artifacts of the profile "release", and uploads them to Maven Central; see docs/contributing/release.md -->
+            <!-- Signs the artifacts of the profile "release", and uploads them to Maven Central; see contributing/release.md -->
             <id>central</id>
             <build>
                 <plugins>
@@ -680,19 +680,19 @@
                                         </requireActiveProfile>
                                         <requireProperty>
                                             <property>project.url</property>
-                                            <message>pom.xml must have the url of the project. See docs/contributing/release.md.</message>
+                                            <message>pom.xml must have the url of the project. See contributing/release.md.</message>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>project.scm.url</property>
-                                            <message>pom.xml must have an scm with a url. See docs/contributing/release.md.</message>
+                                            <message>pom.xml must have an scm with a url. See contributing/release.md.</message>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>project.scm.connection</property>
-                                            <message>pom.xml must have an scm with a connection. See docs/contributing/release.md.</message>
+                                            <message>pom.xml must have an scm with a connection. See contributing/release.md.</message>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>project.developers[0].name</property>
-                                            <message>pom.xml must have a developer with a name. See docs/contributing/release.md.</message>
+                                            <message>pom.xml must have a developer with a name. See contributing/release.md.</message>
                                         </requireProperty>
                                     </rules>
                                 </configuration>

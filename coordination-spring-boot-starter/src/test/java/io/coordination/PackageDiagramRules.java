@@ -16,7 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that the diagram in docs/contributing/code.md matches the actual package dependencies. */
+/** Verifies that the diagram in contributing/code.md matches the actual package dependencies. */
 abstract class PackageDiagramRules {
 
     private static final Pattern ARROW = Pattern.compile("(?m)^ *(\\w+) --> (\\w+(?: & \\w+)*)$");
@@ -28,7 +28,7 @@ abstract class PackageDiagramRules {
     @Test
     void diagramMatchesPackageDependencies() throws IOException {
         SortedMap<String, SortedSet<String>> documentedDependencies = new TreeMap<>();
-        for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "docs/contributing/code.md")))
+        for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "contributing/code.md")))
                 .results()
                 .toList()) {
             documentedDependencies.put(

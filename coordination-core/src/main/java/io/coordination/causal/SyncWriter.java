@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes a {@link SyncMessage} or a {@link Cut} in version 1 of the wire format; see {@code docs/internals/wire.md}. */
+/** Encodes a {@link SyncMessage} or a {@link Cut} in version 1 of the wire format; see {@code tests/compatibility/FORMATS.md}. */
 final class SyncWriter extends WireWriter {
 
     static final int PUBLISHED = 0;

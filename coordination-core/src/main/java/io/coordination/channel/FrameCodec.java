@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes link frames, for TLS and for connections that are tunneled through the store; see
- * {@code docs/internals/wire.md}.
+ * {@code tests/compatibility/FORMATS.md}.
  *
  * @hidden
  */

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads the primitive types of {@code docs/internals/wire.md}, accepting only the canonical encoding that {@link WireWriter}
+ * Reads the primitive types of {@code tests/compatibility/FORMATS.md}, accepting only the canonical encoding that {@link WireWriter}
  * produces. A received length is not trusted until that many bytes are known to be available. Methods throw
  * {@link MalformedMessageException} if the next bytes are not of the expected type or exceed the given limit.
  *

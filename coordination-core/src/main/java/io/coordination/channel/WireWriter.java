@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes the primitive types of {@code docs/internals/wire.md}. A value outside its bounds is a programming error and causes an
+ * Writes the primitive types of {@code tests/compatibility/FORMATS.md}. A value outside its bounds is a programming error and causes an
  * {@link IllegalArgumentException}.
  *
  * @hidden

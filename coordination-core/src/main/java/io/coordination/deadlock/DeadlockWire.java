@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The binary encoding of detector messages; see {@code docs/internals/wire.md}. */
+/** The binary encoding of detector messages; see {@code tests/compatibility/FORMATS.md}. */
 final class DeadlockWire {
 
     /** The maximum number of bodies into which a request or response is split. Further entries are omitted. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of a registration; see {@code docs/internals/wire.md}. Release 0.2 treats every field after the mailbox as an
+ * The details of a registration; see {@code tests/compatibility/FORMATS.md}. Release 0.2 treats every field after the mailbox as an
  * address, but ignores URI fragments. The fingerprint is therefore stored as the fragment of the first address.
  *
  * @param legacyKey the key for the cipher of release 0.2; {@link #NO_KEY} if the process does not use that cipher

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes election messages in version 1 of the format described in {@code docs/internals/wire.md}. */
+/** Encodes and decodes election messages in version 1 of the format described in {@code tests/compatibility/FORMATS.md}. */
 final class ElectionWire {
 
     private static final long MAX_NUMBER = Long.MAX_VALUE;

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the lease messages of one process in version 1 of the format, as specified in {@code docs/internals/wire.md}. The fields
+ * Writes the lease messages of one process in version 1 of the format, as specified in {@code tests/compatibility/FORMATS.md}. The fields
  * are described in {@link PeerMessage}.
  */
 final class MessageWriter extends WireWriter {

@@ -17,7 +17,7 @@ import io.coordination.peer.PeerMessage.Wanted;
 import java.util.List;
 
 /**
- * The binary encoding of lease messages, version 1, as specified in {@code docs/internals/wire.md}. Every message has exactly one
+ * The binary encoding of lease messages, version 1, as specified in {@code tests/compatibility/FORMATS.md}. Every message has exactly one
  * encoding. Both ends of a link have already agreed on the version. Thread-safe.
  *
  * @hidden

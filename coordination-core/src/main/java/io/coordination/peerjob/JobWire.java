@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes and decodes job messages; see {@code docs/internals/wire.md}. */
+/** Encodes and decodes job messages; see {@code tests/compatibility/FORMATS.md}. */
 final class JobWire {
 
     static final int MAX_NAME_LENGTH = 4_000;

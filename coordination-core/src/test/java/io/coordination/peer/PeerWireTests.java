@@ -65,7 +65,7 @@ class PeerWireTests {
                 .isEqualTo(encode(new Stale(SEAT, TIMESTAMP, new Standing(sorted, 7))));
     }
 
-    /** Verifies the sizes documented in {@code docs/internals/wire.md}. */
+    /** Verifies the sizes documented in {@code tests/compatibility/FORMATS.md}. */
     @Test
     void typicalMessagesAreSmall() {
         assertThat(encodedSize("ask, first")).as("Ask").isEqualTo(43);

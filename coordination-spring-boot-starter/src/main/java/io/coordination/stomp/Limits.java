@@ -4,7 +4,7 @@ import io.coordination.channel.Body;
 import java.time.Duration;
 
 /**
- * The size limits and timeouts of the STOMP transport. {@code docs/internals/wire.md} lists them and describes what happens when
+ * The size limits and timeouts of the STOMP transport. {@code tests/compatibility/FORMATS.md} lists them and describes what happens when
  * they are exceeded. It also totals the memory used by unauthenticated connections, and {@code MemoryBoundTests}
  * verifies that total.
  */

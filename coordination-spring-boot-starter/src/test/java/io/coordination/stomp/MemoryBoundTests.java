@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the memory bound in {@code docs/internals/wire.md} against the memory that a process retains for clients that never
+ * Checks the memory bound in {@code tests/compatibility/FORMATS.md} against the memory that a process retains for clients that never
  * authenticate.
  */
 @Tag("system")

@@ -7,7 +7,7 @@ import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
 import java.util.Map;
 
-/** A message between the caches of two instances. {@code docs/internals/wire.md} describes the format. */
+/** A message between the caches of two instances. {@code tests/compatibility/FORMATS.md} describes the format. */
 sealed interface CacheMessage {
 
     int NOTICE = 0;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The header that tells apart the payloads whose {@link TypeNames} are equal: namesakes, and generic types with other
- * contents. Each line has the path of a place in the payload, and the classes there; see {@code docs/internals/wire.md}.
+ * contents. Each line has the path of a place in the payload, and the classes there; see {@code tests/compatibility/FORMATS.md}.
  * A place without a line matches every listener.
  */
 public final class ClassesHeader {

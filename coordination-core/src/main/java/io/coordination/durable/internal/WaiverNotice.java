@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one message of the {@link Waivers} protocol. {@code docs/internals/wire.md} describes its bytes.
+ * The one message of the {@link Waivers} protocol. {@code tests/compatibility/FORMATS.md} describes its bytes.
  *
  * @param to the incarnation of the receiver
  * @param sentAt the sender's time, which the receiver echoes

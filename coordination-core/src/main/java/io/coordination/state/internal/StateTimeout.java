@@ -17,7 +17,7 @@ public record StateTimeout(
 
     private static final int FIELDS = 6;
 
-    /** Returns the stored form; see docs/internals/wire.md. */
+    /** Returns the stored form; see tests/compatibility/FORMATS.md. */
     public String toText() {
         return version + " " + entry + " " + previous + " " + elapsed + " " + isLast + " " + key;
     }

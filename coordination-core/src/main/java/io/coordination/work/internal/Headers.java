@@ -152,7 +152,7 @@ public final class Headers extends AbstractMap<String, String> {
                 + " bytes in total, but there were " + found + ". Put larger data into the payload.");
     }
 
-    // ---- encoding; see docs/internals/wire.md
+    // ---- encoding; see tests/compatibility/FORMATS.md
 
     public void writeTo(WireWriter writer) {
         writer.number(values.size(), 2 * MAX_COUNT);

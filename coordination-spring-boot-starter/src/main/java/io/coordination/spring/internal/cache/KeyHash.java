@@ -22,7 +22,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Hashes a cache key, so that equal keys get the same hash on every machine and in every version of an application.
- * The upper 24 bits describe the key's structure, and the others its values. {@code docs/internals/wire.md} defines the hash.
+ * The upper 24 bits describe the key's structure, and the others its values. {@code tests/compatibility/FORMATS.md} defines the hash.
  */
 final class KeyHash {
 

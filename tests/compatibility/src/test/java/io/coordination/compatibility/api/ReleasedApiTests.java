@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the types and members of the latest release with today's. See docs/contributing/compatibility.md. */
+/** Compares the types and members of the latest release with today's. See contributing/compatibility.md. */
 @Tag("integration")
 class ReleasedApiTests {
 

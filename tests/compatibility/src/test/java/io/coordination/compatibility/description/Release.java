@@ -32,7 +32,7 @@ record Release(String name, List<Fact> facts) {
             return new Release(name, lines.map(Fact::parse).toList());
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "The description of " + name + " has not been recorded. See docs/contributing/release.md.", e);
+                    "The description of " + name + " has not been recorded. See contributing/release.md.", e);
         }
     }
 
