@@ -15,6 +15,21 @@ import org.springframework.scheduling.TaskScheduler;
  * owned by a thread, are reentrant, and do not support conditions. The time to live becomes the maximum hold, and
  * restarts on each reentry and renewal. Thread-safe.
  *
+ * <p>A lost lease causes a {@code LeaseLoss} event. While the store is unavailable, {@code tryLock} throws
+ * {@code LockNotAcquiredException}, and {@code lock} keeps waiting. {@code unlock} waits for the store to confirm the
+ * release. These cases differ from {@code JdbcLockRegistry} or {@code RedisLockRegistry}:
+ *
+ * <ul>
+ *   <li>Unlocking or renewing a lock that the thread does not own throws {@code IllegalMonitorStateException}.
+ *   <li>Unlocking after the time to live, or after any other loss, always throws
+ *       {@code ConcurrentModificationException}.
+ *   <li>A thread that reenters after the time to live acquires the lock again, with a new fencing token. After any
+ *       other loss, the reentry fails.
+ *   <li>When the time to live ends, the holder's instance releases the lock, so others get it one round trip later.
+ *   <li>There is no cache to configure, because a lock object is forgotten when nothing refers to it.
+ *   <li>Exceptions have other messages, which name the lock and the reason of the loss.
+ * </ul>
+ *
  * <p>Requires Spring Integration 7. With version 6, use {@link LeaseLockRegistry}.
  */
 public class CoordinationLockRegistry

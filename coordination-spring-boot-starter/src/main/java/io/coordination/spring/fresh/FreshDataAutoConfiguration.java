@@ -18,6 +18,14 @@ import org.springframework.context.annotation.Configuration;
 /**
  * Re-reads or discards the data that a thread cached before it acquired a lock. Exclude this class to disable the
  * feature and its warnings.
+ *
+ * <p>It applies to the annotations, {@code run}, {@code call}, {@code callAsync}, {@code acquire}, {@code tryAcquire},
+ * {@code Lease.enter}, the adapters, and operations with a lock. The logger {@code io.coordination.lock} warns of stale
+ * data once for each method, and within a transaction only at its end. It also warns of a detached entity as an
+ * argument, unless that is a {@code @RequestBody}.
+ *
+ * <p>An entity cannot be re-read if its query fails, as for the result class of a native query, or while a result is
+ * streamed on the same MySQL connection. The next {@code find} tries again, and a write first compares it with its row.
  */
 @AutoConfiguration
 @ConditionalOnClass(
