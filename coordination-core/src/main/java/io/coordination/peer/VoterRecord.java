@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A voter's record for one resource: the granted lease, the wait queue, and the token floor. A live lease of another
  * process is never replaced, and refusing is always safe. A tenure is the period from one acquisition of the lease to
- * its release, and a ticket is a request's position in the queue. The rules are described in
- * {@code tests/compatibility/FORMATS.md}.
+ * its release, and a ticket is a request's position in the queue. The rules are listed in the Javadoc of this
+ * package.
  */
 final class VoterRecord {
 
