@@ -33,8 +33,8 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
     CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options);
 
     /**
-     * {@return whether the message was published} Publishes only if that is possible immediately, and never waits or
-     * throws.
+     * {@return whether the message was published} Publishes only if that is possible immediately, and never waits for
+     * capacity. Exceptions of the database, for a durable message, still reach the caller.
      */
     default boolean tryPublish(String topic, Object payload) {
         try {
@@ -57,7 +57,8 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
 
     /**
      * {@return the configured options for subscribers of a topic} They apply to a subscriber without options. Start from
-     * them to change one option.
+     * them to change one option. The properties of a topic override the options of a subscriber bean, but not those
+     * that are passed to {@link #subscribe}.
      */
     default SubscriberOptions optionsFor(String topic) {
         return SubscriberOptions.defaults();

@@ -8,7 +8,9 @@ import java.lang.annotation.Target;
 
 /**
  * Sets the logical name of a payload type, which is the simple name of its class by default. A message carries the
- * names of its class and its supertypes, and they select the listeners that get it. No class is loaded by such a name. Two classes of one application that only share their simple name are different types, unless one has this annotation.
+ * names of its class and its supertypes, and they select the listeners that get it. A collection or an array has the
+ * names of its elements. No class is loaded by such a name. Two classes of one application that only share their simple
+ * name are different types, unless one has this annotation.
  *
  * <pre>{@code
  * @MessageType(formerNames = "Placed")

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Publishes messages to durable topics at a later time. A timer is identified by its topic and an id of 1 to 255
- * characters. It fires once, and never early by the database's clock.
+ * characters, which is compared exactly. It fires once, and never early by the database's clock.
  *
  * <p>Setting and cancelling are part of the caller's transaction, and are committed at once if there is none. They
  * wait for other open transactions that have set or cancelled the same timer.

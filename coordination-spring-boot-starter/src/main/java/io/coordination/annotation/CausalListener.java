@@ -27,7 +27,10 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Every instance receives every message, unless the listener runs once per application. Calls go through the bean's
  * proxy, so {@code @Transactional} and {@link WithLock} work. The bean is looked up for each message, so a lazy bean is
- * created when the first message arrives.
+ * created when the first message arrives. Its {@code @Bean} method must declare the listener's class, not an interface.
+ *
+ * <p>Listeners start before the web server, and keep the JVM alive until the context closes. They run on threads named
+ * {@code coordination-messages-<n>}, or on virtual threads.
  *
  * <p>An invalid declaration (a private or static method, unsupported parameters, a return value, a malformed duration,
  * a duplicate listener name) fails application startup.
@@ -60,7 +63,10 @@ public @interface CausalListener {
      */
     int concurrency() default 1;
 
-    /** {@return the maximum number of delivery attempts before a message becomes a dead letter} Unless it is written out, {@code coordination.messages.attempts} applies. */
+    /**
+     * {@return the maximum number of delivery attempts before a message becomes a dead letter} Unless it is written
+     * out, the default that is declared here is ignored, and {@code coordination.messages.attempts} applies.
+     */
     int attempts() default 5;
 
     /**
@@ -72,7 +78,8 @@ public @interface CausalListener {
      * {@return whether each instance handles each message exactly once, even if it is killed and restarted with the
      * same node id} The method runs in the same transaction that records the message as handled. Three instances still
      * handle a message three times: see {@link #oncePerApplication()}. Requires a database; see
-     * {@link io.coordination.jdbc.JdbcInbox} for details.
+     * {@link io.coordination.jdbc.JdbcInbox} for details. With several data sources or transaction managers, make one
+     * primary, or define a {@code JdbcInbox} bean.
      */
     boolean exactlyOnce() default false;
 

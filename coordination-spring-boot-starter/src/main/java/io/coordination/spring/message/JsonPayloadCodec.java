@@ -21,7 +21,12 @@ import tools.jackson.databind.json.JsonMapper;
  * versions stay compatible. Times keep their zones.
  *
  * <p>A value with {@code @JsonTypeInfo} keeps its type id even inside a generic payload, such as an
- * {@code Envelope<Payment>} or a {@code Map<String, Payment>}.
+ * {@code Envelope<Payment>} or a {@code Map<String, Payment>}. A subscriber that declares a map sees the id too.
+ *
+ * <p>Jackson 2 and 3 must read each other's payloads, so the starter aligns its copy of the mapper. Jackson 2 writes
+ * times as ISO text, and finds the subtypes of a sealed type. It writes a {@code Month} by its name and a
+ * {@code Locale} as a language tag, even if the application has its own serializer for them. Jackson 3 restores final
+ * fields. An enum constant is read from its name and from its {@code toString()}.
  *
  * <p>Thread-safe.
  */

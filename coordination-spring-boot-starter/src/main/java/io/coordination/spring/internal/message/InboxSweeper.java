@@ -21,7 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Runs each {@link InboxCleanup} when it is due. Every instance runs a sweeper, even if it has no listeners. */
+/**
+ * Runs each {@link InboxCleanup} when it is due. Every instance runs a sweeper, even if it has no listeners.
+ *
+ * <p>The cleanup misses the rows of an instance that was killed within 5 s after it first used them, those of durable
+ * messages when no instance has a durable topic any more, and all rows on other databases than PostgreSQL, MariaDB,
+ * MySQL and H2. An operator may delete them by their {@code receiver}.
+ */
 public final class InboxSweeper {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
