@@ -25,7 +25,12 @@ import org.jspecify.annotations.Nullable;
  * obtained or the wait ends; an interrupt ends the wait immediately and withdraws the request.
  *
  * <p>Leases are reentrant within {@link #call}, {@link #run} or a {@link LeaseFrame}. There, a thread that acquires the
- * same resource again gets another handle to its lease. Any other acquisition waits for the release.
+ * same resource again gets another handle to its lease, whatever its options. Any other acquisition waits for the
+ * release, and so does {@code acquireAsync} within a frame.
+ *
+ * <p>Stages and loss listeners run on the manager's executor, and may block. With Spring Boot, it applies the
+ * {@code TaskDecorator} beans and {@code spring.threads.virtual.enabled}. If a lease is granted at once, stages run on
+ * the calling thread.
  */
 public interface DistributedLockManager extends AutoCloseable {
 
@@ -34,7 +39,10 @@ public interface DistributedLockManager extends AutoCloseable {
         return new LockManagerBuilder().build();
     }
 
-    /** Obtains a lease, or throws {@link LockNotAcquiredException} when the wait ends. An interrupt ends the wait. */
+    /**
+     * Obtains a lease, or throws {@link LockNotAcquiredException} when the wait ends. An interrupt ends the wait. A
+     * fenced lease fences the calling thread until it is entered or closed, or the servlet request ends.
+     */
     Lease acquire(Resource resource, LockOptions options) throws InterruptedException;
 
     /** Like {@link #acquire(Resource, LockOptions)}, using the options from {@link #optionsFor}. */

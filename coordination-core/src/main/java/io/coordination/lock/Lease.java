@@ -75,7 +75,7 @@ public interface Lease extends AutoCloseable {
     /**
      * Binds the lease to the calling thread until that thread closes the returned {@link LeaseFrame}. Within that
      * scope, acquiring the same resource re-enters the lock, and {@link DistributedLockManager#current()} returns this
-     * lease.
+     * lease. Several threads may enter a fenced lease: their transactions run in parallel, but commit one at a time.
      */
     LeaseFrame enter();
 

@@ -30,7 +30,7 @@ final class PermitQueue {
 
     /**
      * The number of placeholders per interval that switch to the new ticket after the first caller has changed. This
-     * bounds the load on the store.
+     * bounds the load on the store. Until all have switched, the next caller may overtake one of another process.
      */
     private static final int REQUEUE_BATCH_SIZE = 16;
 

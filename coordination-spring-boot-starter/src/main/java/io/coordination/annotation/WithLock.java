@@ -27,7 +27,9 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Several locks: repeat the annotation, or let the key be a collection or an array, such as <code>{#from,
  * #to}</code>. The call acquires all locks or none, as {@link io.coordination.lock.LockSet} describes, and its lease
- * covers all of them. An overriding method that declares its own annotations does not inherit any others.
+ * covers all of them. An overriding method that declares its own annotations does not inherit any others. A resource
+ * that occurs twice has the settings of its first annotation. The strictest {@link #onStoreFailure} applies (FAIL, then
+ * SKIP, then PROCEED), and the {@link #whenBusy} of the busy lock, which is FAIL if annotations of its name disagree.
  *
  * <p>Return types: the lock is held until a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or
  * {@code Flux} completes or is canceled; for other types, it is held until the method returns. {@code Mono} and
@@ -41,7 +43,9 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Advice order: the lock is acquired before a transaction declared on the same method begins, and released after it
  * completes. It is acquired inside {@code @Async}, and separately for each attempt of {@code @Retryable}. The arguments
  * of a {@code @Validated} bean are validated first. A call from within a transaction keeps the
- * lock until that transaction has completed.
+ * lock until that transaction has completed. A retry, or a new subscription after a failure, is never skipped: it
+ * throws, with the earlier failure as a suppressed exception. If its lock skips without waiting, the retry takes over
+ * the minimum hold of the failed attempt.
  *
  * <p>As with every Spring proxy, self-invocation is not intercepted; use
  * {@link io.coordination.lock.DistributedLockManager#run} instead. An invalid declaration (a private, static or final
@@ -64,7 +68,11 @@ public @interface WithLock {
     @AliasFor("name")
     String value() default "";
 
-    /** {@return the name of the lock, as a literal} Defaults to the simple class name, a dot and the method name. */
+    /**
+     * {@return the name of the lock, as a literal} Defaults to the simple class name, a dot and the method name. So
+     * classes with the same simple name share a lock, and so do beans that inherit the method; startup reports both.
+     * For one lock per subclass, set a name and {@code key = "target.class.name"}.
+     */
     @AliasFor("value")
     String name() default "";
 
@@ -72,6 +80,12 @@ public @interface WithLock {
      * {@return a SpEL expression over the arguments that identifies the resource to lock, such as {@code #order.id}}
      * Leave it empty if the name refers to a single resource. A collection or an array locks each of its elements. A
      * key must not be null or blank. If there are no elements, the method runs without this lock.
+     *
+     * <p>The expression can also use {@code #p0}, {@code #a0}, beans, {@code method}, {@code methodName},
+     * {@code target} and {@code args}. Its value becomes text, which is not trimmed. Equal numbers have one text, such
+     * as {@code 1.5} for 1.50. An enum gives its name, an {@code Optional} its value, an entity its {@code @Id}, and a
+     * point in time its value in UTC. Other objects use a converter of the application, or {@code toString}. Maps,
+     * {@code byte[]}, {@code char[]}, nested collections and objects without their own {@code toString} are rejected.
      */
     String key() default "";
 
@@ -87,17 +101,21 @@ public @interface WithLock {
 
     /**
      * {@return how long to wait for the lease; {@code 0s} tries once} Defaults to {@code retryInterval} times
-     * {@code maxRetries}.
+     * {@code maxRetries}. With {@code 0s}, the caller still waits for one response from the store, for at most one
+     * lease, unless this instance already holds or requests the lock.
      */
     String waitAtMost() default "";
 
     /** {@return the minimum delay between a waiter's attempts, unless a release wakes the waiter} */
     String retryInterval() default "";
 
-    /** {@return how many retry intervals to wait if {@code waitAtMost} is not set; -1 for the default} */
+    /**
+     * {@return how many retry intervals to wait if {@code waitAtMost} is not set; -1 for the default} This attribute or
+     * {@code retryInterval} overrides a {@code wait-at-most} that is configured for all locks.
+     */
     int maxRetries() default -1;
 
-    /** {@return the maximum time the lease is held, even if the method is still running} */
+    /** {@return the maximum time the lease is held, even if the method still runs} Re-entry does not extend it. */
     String maximumHold() default "";
 
     /**
