@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * coordinator.callAsLeader("expiry", leadership -> orders.expire(leadership.term()));
  * }</pre>
  *
+ * <p>Without Spring, build one with {@link CoordinatorBuilder}, and call {@link #start}. With Spring, a paused context
+ * steps down until it restarts, and a context that begins to close is no longer a candidate.
+ *
  * <p>Thread-safe. Except for {@link #join}, every method that takes a group name throws
  * {@link IllegalArgumentException} if this instance has no such group.
  */

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  * <p>If the store fails in the caller's transaction, its exception is thrown and the actions are undone. Roll back and
  * retry the whole transaction.
  *
+ * <p>Each state needs a unique name. That is the first of these that exists: the name of an enum constant, the name and
+ * components of a record, the result of an overridden {@code toString}, or the name of a static field of its own class
+ * that holds it. An initial state is stored only if it has a timeout. Without Spring Boot, give
+ * {@code SpringTransactions} to {@link StateManagers.Builder#transactions}, and add the listener
+ * {@code EndedTransactions} to the transaction manager.
+ *
  * <p>Thread-safe. Methods block if the store blocks.
  */
 public final class SharedStates {

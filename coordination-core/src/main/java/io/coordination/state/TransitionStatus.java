@@ -30,7 +30,10 @@ public enum TransitionStatus {
      * actions are undone.
      */
     REJECTED,
-    /** The request was made by an action or a listener, and runs after the current transition. */
+    /**
+     * The request was made by an action or a listener, and runs after the current transition. It is dropped if that
+     * transition fails.
+     */
     DEFERRED,
     /**
      * The requested state is the current one, and the definition

@@ -26,6 +26,9 @@ import org.springframework.core.annotation.AliasFor;
  * {@code @Transactional}. The method must be synchronous: a return type of {@code CompletionStage}, {@code Mono} or
  * {@code Flux} fails application startup, as does a method that cannot be proxied. A suspending Kotlin function or
  * a {@code Flow} is supported, and is canceled instead of interrupted.
+ *
+ * <p>A {@code @Retryable} method that has lost leadership after a failed attempt is not skipped, but throws
+ * {@code NotLeaderException}. Startup fails if the group differs from a configured one only in case or punctuation.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -18,6 +18,8 @@ import org.springframework.messaging.support.MessageBuilder;
  * Logs one warning for each listener that sends to the same destination from two instances for the same message. It
  * compares the frames that reach this broker, so a listener that sends on only one instance causes no warning.
  * Thread-safe.
+ *
+ * <p>Frames that a listener sends from another thread are not detected.
  */
 final class DuplicateWarnings {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
