@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Receipt receipt = operations.execute(
  *         charge.of(order, context -> payments.charge(order, context.attemptId())).withId(order.id()));
  * }</pre>
+ *
+ * <p>A second call with the same id in the same transaction gets the result of the first. It is refused if the first
+ * has failed, or belongs to an outer transaction that is still open. JPA entities in a result are flushed before it is
+ * stored.
  */
 public final class DurableOperation<A extends @Nullable Object, R extends @Nullable Object> {
 

@@ -109,13 +109,13 @@ public interface AtomicOperationExecutor extends AutoCloseable {
      * Stops accepting operations, and returns a future that completes when the last one has finished. Running
      * operations continue. Queued operations are cancelled, unless they are critical or the executor is configured to
      * run them. An operation that is still running after the shutdown timeout is cancelled, and rolled back after its
-     * body has returned.
+     * body has returned. An operation that calls {@code System.exit} is neither awaited nor rolled back.
      */
     CompletableFuture<@Nullable Void> shutDown();
 
     /**
      * Shuts down immediately: cancels all operations, and completes the handles of those whose bodies do not return.
-     * Idempotent.
+     * Those are not rolled back, and keep their leases until they return or the leases expire. Idempotent.
      */
     @Override
     void close();

@@ -113,7 +113,7 @@ public final class Operation<T extends @Nullable Object> {
 
     /**
      * Sets a non-blank id, by which other operations can depend on this one until it has finished. By default, an id is
-     * generated.
+     * generated, which is remembered after the end only if {@link OperationHandle#id()} was called.
      */
     public Operation<T> withId(String value) {
         requireValid("The id of an operation", value);
@@ -161,7 +161,8 @@ public final class Operation<T extends @Nullable Object> {
     /**
      * Adds the exceptions, including their subclasses, with which the body says that it has left nothing to undo. Its
      * rollback then does not run, also not after a crash. Nested operations that have succeeded are still undone. So is
-     * an operation that has timed out or was cancelled, or one of whose earlier attempts has failed in another way.
+     * an operation that has timed out or was cancelled, or one of whose earlier attempts has failed in another way. The
+     * causes of an exception are not examined, and retries still happen.
      */
     @SafeVarargs
     public final Operation<T> noRollbackFor(Class<? extends Throwable>... types) {

@@ -27,7 +27,8 @@ public interface OperationHandle<T extends @Nullable Object> {
      * except in a transaction of the caller, where it is reported before. A timeout or cancellation is reported
      * immediately. The future completes exceptionally with the exception thrown by the body,
      * {@link OperationTimeoutException}, {@link OperationCancelledException}, {@link DependencyFailedException} or
-     * {@link OperationRejectedException}. Cancelling the future cancels the operation.
+     * {@link OperationRejectedException}. Cancelling the future cancels the operation. Only the executor can complete
+     * it, so {@code orTimeout} and {@code completeOnTimeout} return a new future, and do not stop the operation.
      */
     CompletableFuture<T> result();
 

@@ -9,6 +9,9 @@ import io.coordination.Transactions;
  * <p>Threads: {@link #of} is called on the submitting thread; {@link Surrounding#enter} and its scope are called on the
  * thread that runs the operation's code. Implementations must not block. Exceptions are logged, and the operation then
  * runs without the context.
+ *
+ * <p>The starter applies beans of this type by their {@code @Order}: propagation (0), observation (100), MDC (200),
+ * then transactions and others.
  */
 @FunctionalInterface
 public interface OperationSurroundings {

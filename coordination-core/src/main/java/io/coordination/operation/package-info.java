@@ -1,5 +1,5 @@
 /**
- * Operations that run one at a time, or one at a time per key, with ordering, timeouts and rollbacks.
+ * Operations that run in a limited number of slots, one at a time per key, with ordering, timeouts and rollbacks.
  *
  * <p>An application submits an {@link io.coordination.operation.Operation} to an
  * {@link io.coordination.operation.AtomicOperationExecutor}.

@@ -12,7 +12,7 @@ import org.springframework.core.annotation.AliasFor;
 
 /**
  * Runs the annotated method as an operation: it waits for its turn, runs with a timeout, and is rolled back if it does
- * not succeed.
+ * not succeed. <b>It excludes other calls only with a {@link #key()} or a {@link WithLock}.</b>
  *
  * <pre>{@code
  * @AtomicOperation(name = "charge", key = "#orderId", timeout = "5s", rollback = "refund")
@@ -34,7 +34,8 @@ import org.springframework.core.annotation.AliasFor;
  * the operation is available from {@link io.coordination.operation.AtomicOperationExecutor#current()}, or, for a
  * {@code Mono} or {@code Flux}, under the key {@code OperationContext.class} in the Reactor context. A suspending
  * Kotlin function or a {@code Flow} waits without blocking a thread, and the operation follows its coroutine across
- * threads.
+ * threads. A {@code Flux} passes its values on at once, so it cannot have {@link #retries()} or join a duplicate. A
+ * plain {@code Future} and other publishers are refused.
  *
  * <p>A call from within another operation shares the execution slot of the outer operation. If the nested operation
  * succeeds and the outer operation later fails, both are rolled back.
@@ -53,7 +54,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>An invalid declaration (a private, static or final method, a malformed expression or duration, an unknown name or
  * a cycle in {@link #dependsOn()}, an incompatible rollback method) fails application startup. Self-invocation bypasses
- * the proxy.
+ * the proxy. The annotation also works on interfaces and in composed annotations.
  *
  * <p>Durations are written as {@code 5s}, {@code 100ms} or {@code PT5S}. String attributes support {@code ${...}}
  * property placeholders. Attributes that are not set use the executor's defaults.
@@ -95,7 +96,8 @@ public @interface AtomicOperation {
     /**
      * {@return the operations that must succeed first} The name of an annotated operation refers to the call whose
      * {@link #id()} has the same value as this operation's, so both must declare an id. An entry that contains
-     * {@code #} is a SpEL expression that yields one or more operation ids as known to the executor. The success of a durable operation counts on every instance, for its tenant.
+     * {@code #} is a SpEL expression that yields one or more operation ids as known to the executor. The success of a
+     * durable operation counts on every instance, for its tenant and until its retention is over.
      */
     String[] dependsOn() default {};
 
@@ -105,7 +107,7 @@ public @interface AtomicOperation {
      * {@link io.coordination.operation.RollbackContext} or a {@code Throwable}), only a {@code RollbackContext}, or no
      * arguments. If it returns a {@code CompletionStage}, {@code Mono} or {@code Flux}, its completion is awaited. It
      * may be attempted several times. If the bean's proxy exposes the method, it is called through the proxy, so its
-     * advice applies.
+     * advice applies. Exactly one method of that name must have such parameters.
      */
     String rollback() default "";
 

@@ -29,6 +29,10 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Runs do not overlap, with three exceptions: the running instance pauses for longer than the lease; it cannot reach
  * the store for that long, while other instances can; or the run exceeds a configured maximum hold.
+ *
+ * <p>The key of a scheduled method may read its bean, as in {@code target.tenant}. It is evaluated once at startup, and
+ * becomes part of the job's name: {@code billing [north]}. Methods that share a lock have names such as {@code billing
+ * (Billing.remind)}. The properties under {@code coordination.locks.names} override this annotation.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -53,7 +57,8 @@ public @interface SchedulerLock {
     /**
      * {@return how many missed ticks are caught up, with one run each; at most 1,000} The most recent ticks are used,
      * so 1 means a single run after any outage. Any value, including 0, overrides
-     * {@code coordination.jobs.run-missed-tick}.
+     * {@code coordination.jobs.run-missed-tick}. A tick that finds the lock busy counts as missed only if the previous
+     * run may still hold it: for one lease after its end, or for the maximum hold after a crash.
      */
     int catchUp() default 0;
 
@@ -75,7 +80,8 @@ public @interface SchedulerLock {
 
     /**
      * {@return an alias for {@link WithLock#onStoreFailure()}} By default, the run is skipped with a warning. This can
-     * happen right after application startup, for example.
+     * happen right after application startup, for example. A cron tick waits 2 s for the store. {@code FAIL} then
+     * throws {@link io.coordination.job.JobNotStartedException}, and {@code PROCEED} runs the tick on every instance.
      */
     @AliasFor(annotation = WithLock.class)
     OnStoreFailure[] onStoreFailure() default OnStoreFailure.SKIP;
