@@ -1,4 +1,11 @@
-/** The only package that opens, borrows and returns connections. Start at {@code Database}. */
+/**
+ * The only package that opens, borrows and returns connections. Start at {@code Database}.
+ *
+ * <p>If the application switches to another database, each feature follows with its next call, and all leases end at
+ * once. If only the schema changes behind a data source that hides its pool, each lease ends at its next renewal
+ * instead. Until a connection of that pool is free, the new schema is taken for that of a tenant. The messages of that
+ * moment then stay in the former schema, and a warning is logged.
+ */
 @NullMarked
 package io.coordination.jdbc.internal.connection;
 

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether the database has rolled back a transaction on its own. PostgreSQL remembers that until the end of
  * the transaction. MariaDB, MySQL and H2 continue in a new transaction, so there a <em>marker</em> is left in the
  * transaction as soon as work depends on it. If the marker is gone before the commit, so is that work.
+ *
+ * <p>The row of the first durable message can be the marker. If the application removes it by a rollback to a savepoint
+ * of its own, the commit is refused. Spring's {@code NESTED} has no such limit.
  */
 final class RollbackWatch {
 
