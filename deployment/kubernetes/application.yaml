@@ -14,6 +14,10 @@ data:
         web:
           exposure:
             include: health, prometheus, coordination
+      endpoint:
+        health:
+          # The runbook reads these details. Like the endpoints above, they are for operators only.
+          show-details: always
     coordination:
       defaults: v2
       peers:

@@ -22,24 +22,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that each public type of the published modules is either listed in docs/reference/api.md or marked as internal. */
+/** Verifies that each public type of the published modules is either listed in public-types.txt or marked as internal. */
 abstract class PublicApiRules {
 
     private static final List<String> MODULES =
             List.of("coordination-core", "coordination-spring-boot-starter", "coordination-test");
 
-    private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| `(io\\.[\\w.]+)` \\|.*\\| `(.+)` \\|$");
     private static final Pattern INTERNAL_PACKAGE = Pattern.compile("\\.internal\\b");
     private static final Pattern PUBLIC_DECLARATION = Pattern.compile("(?m)^public ");
     private static final Pattern ANNOTATION = Pattern.compile("(?m)^ *@Internal\\b");
     private static final Pattern TAG = Pattern.compile("\\* @hidden\\b");
     private static final Pattern TAG_AND_ANNOTATION = Pattern.compile("\\* @hidden\\s+\\*/\\s+@Internal\\b");
 
-    private static final Set<String> LISTED = PACKAGE_ROW
-            .matcher(read(Path.of("../docs/reference/api.md")))
-            .results()
-            .flatMap(row -> Stream.of(row.group(2).split("`, `")).map(name -> row.group(1) + "." + name))
-            .collect(Collectors.toSet());
+    private static final Set<String> LISTED = read(Path.of("../tests/compatibility/public-types.txt")).lines().collect(Collectors.toSet());
 
     /** The types that another package can refer to, including nested ones. */
     private static final List<JavaClass> VISIBLE_TYPES =
@@ -50,7 +45,7 @@ abstract class PublicApiRules {
         assertNoProblems(topLevelTypes()
                 .filter(type -> !isInternal(type) && !LISTED.contains(type.getName()))
                 .map(type -> type.getName() + " is public, but is neither internal nor part of the API. Move it to an"
-                        + " `internal` package, or list it in docs/reference/api.md if applications need it."));
+                        + " `internal` package, or list it in tests/compatibility/public-types.txt if applications need it."));
     }
 
     @Test
@@ -63,7 +58,7 @@ abstract class PublicApiRules {
         assertNoProblems(LISTED.stream()
                 .filter(name -> !api.contains(name))
                 .map(name -> name
-                        + " is listed in docs/reference/api.md, so it must exist, be public, and not be internal."));
+                        + " is listed in tests/compatibility/public-types.txt, so it must exist, be public, and not be internal."));
     }
 
     @Test

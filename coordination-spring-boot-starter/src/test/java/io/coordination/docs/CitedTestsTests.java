@@ -34,6 +34,7 @@ class CitedTestsTests {
         int referenceCount = 0;
         List<Path> pages = new ArrayList<>(Manual.pages());
         pages.add(PROJECT.resolve("CONTRIBUTING.md"));
+        pages.add(Manual.FORMATS);
         pages.addAll(Manual.pagesIn(Manual.CONTRIBUTING));
         for (Path page : pages) {
             Matcher reference = TEST_REFERENCE.matcher(Files.readString(page));

@@ -8,26 +8,12 @@ import javax.tools.SimpleJavaFileObject;
 
 /**
  * Wraps a Java example in a class. Blocks that start like a class member become members; all others form the body of a
- * method. The example can use the imports below, its own imports, and the members of {@link ExampleFixture}.
+ * method. The example can use the imports below, those on its page, and the members of {@link ExampleFixture}.
  */
 final class ExampleClass extends SimpleJavaFileObject {
 
     private static final String IMPORTS = """
             import com.fasterxml.jackson.annotation.*;
-            import io.coordination.*;
-            import io.coordination.annotation.*;
-            import io.coordination.causal.*;
-            import io.coordination.connection.*;
-            import io.coordination.election.*;
-            import io.coordination.jdbc.*;
-            import io.coordination.journal.*;
-            import io.coordination.job.*;
-            import io.coordination.lock.*;
-            import io.coordination.operation.*;
-            import io.coordination.spring.event.*;
-            import io.coordination.spring.surroundings.*;
-            import io.coordination.state.*;
-            import io.coordination.test.*;
             import java.lang.annotation.*;
             import java.time.*;
             import java.util.*;
@@ -60,8 +46,7 @@ final class ExampleClass extends SimpleJavaFileObject {
         super(URI.create("string:///io/coordination/docs/" + nameOf(example) + ".java"), Kind.SOURCE);
         this.example = example;
         String text = example.text();
-        String exampleImports =
-                IMPORT_STATEMENT.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
+        String exampleImports = IMPORT_STATEMENT.matcher(example.codeUpToHere()).results().map(MatchResult::group).collect(Collectors.joining());
         StringBuilder members = new StringBuilder();
         StringBuilder statements = new StringBuilder();
         for (String block : BLOCK_SEPARATOR.split(IMPORT_STATEMENT.matcher(text).replaceAll(""))) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Provides the names that {@linkplain ExampleClass examples} use without defining them. */
@@ -64,6 +65,14 @@ public abstract class ExampleFixture {
 
     @Autowired
     protected Shop seats;
+
+    @Autowired
+    protected Shop flights;
+
+    @Autowired
+    protected Shop hotels;
+
+    protected final Executor executor = task -> new Thread(task).start();
 
     protected final Order order = ORDER;
 
@@ -143,6 +152,23 @@ public abstract class ExampleFixture {
         public Order find(long id) {
             calls.add("find " + id);
             return ORDER;
+        }
+
+        public Status findStatus(long id) {
+            calls.add("findStatus " + id);
+            return Status.RESERVED;
+        }
+
+        public void saveStatus(long id, Status status) {
+            calls.add("saveStatus " + id + " " + status);
+        }
+
+        public void book(Object bookingId) {
+            calls.add("book " + bookingId);
+        }
+
+        public void cancel(Object bookingId) {
+            calls.add("cancel " + bookingId);
         }
 
         public void sell(String seat, FencingToken token) {

@@ -66,12 +66,12 @@ class InlineCodeTests {
 
     private static final Set<String> declaredInExamples = new HashSet<>();
     private static KnownTypes types;
-    private static String apiPage;
+    private static Set<String> publicTypes;
 
     @BeforeAll
     static void readTypes() throws IOException {
         types = new KnownTypes();
-        apiPage = Files.readString(Manual.DOCS.resolve("reference/api.md"));
+        publicTypes = Set.copyOf(Files.readAllLines(Manual.PROJECT.resolve("tests/compatibility/public-types.txt")));
         for (Example example : Example.findAll("java")) {
             DECLARATION.matcher(example.text()).results().forEach(type -> declaredInExamples.add(type.group(1)));
         }
@@ -81,7 +81,7 @@ class InlineCodeTests {
     void namedTypesAndMembersExist() throws IOException {
         List<String> problems = new ArrayList<>();
         for (Path page :
-                Stream.concat(Manual.pages().stream(), Stream.of(ARCHITECTURE)).toList()) {
+                Stream.concat(Manual.pages().stream(), Stream.of(ARCHITECTURE, Manual.FORMATS)).toList()) {
             findWrongNames(page, Manual.proseOf(page)).forEach(name -> problems.add(page + ": " + name));
         }
 
@@ -94,7 +94,7 @@ class InlineCodeTests {
         "guides/locks.md, Lease.noSuchMethod",
         "integrations/reactive.md, DefaultTransitionContext",
         "internals/locks.md, DefaultTransitionContext.of",
-        "internals/wire.md, StripedLockManager"
+        "../tests/compatibility/FORMATS.md, StripedLockManager"
     })
     void wrongNameIsFound(String page, String name) {
         assertThat(findWrongNames(Manual.DOCS.resolve(page), "Use `Lease.token()` or `" + name + "`."))
@@ -121,7 +121,7 @@ class InlineCodeTests {
     }
 
     private static Predicate<String> allowedOn(Path page) {
-        if (page.endsWith("internals/wire.md")) {
+        if (page.endsWith("FORMATS.md")) {
             // Each message is nested in the sealed interface of its protocol
             return type -> isForApplications(type) || type.contains("$");
         }
@@ -131,8 +131,7 @@ class InlineCodeTests {
     }
 
     private static boolean isForApplications(String type) {
-        String topLevelName = type.replaceAll(".*\\.|\\$.*", "");
-        return !type.startsWith("io.coordination.") || apiPage.contains("`" + topLevelName + "`");
+        return !type.startsWith("io.coordination.") || publicTypes.contains(type.replaceAll("\\$.*", ""));
     }
 
     private static boolean hasMember(String typeName, String member) {

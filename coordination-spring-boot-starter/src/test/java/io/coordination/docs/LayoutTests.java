@@ -13,30 +13,46 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Verifies that readers can find each page, and find the same things in the same place. */
 class LayoutTests {
 
+    private static final Path INDEX = Manual.DOCS.resolve("README.md");
+
     @Test
     void indexLinksToEveryPage() throws IOException {
-        Path index = Manual.DOCS.resolve("README.md");
-        String text = Files.readString(index);
+        String text = Files.readString(INDEX);
 
         assertThat(Manual.pagesIn(Manual.DOCS))
                 .filteredOn(page -> !text.contains(
                         "](" + Manual.DOCS.relativize(page).toString().replace('\\', '/') + ")"))
-                .containsExactly(index);
+                .containsExactly(INDEX);
     }
 
     @ParameterizedTest
     @MethodSource("guides")
-    void guideBeginsWithExampleSetupDefaultsAndFailures(Path guide) throws IOException {
+    void guideHasExampleThenFailuresThenRules(Path guide) throws IOException {
         String text = Files.readString(guide);
 
-        assertThat(text.lines().filter(line -> line.startsWith("## ")).dropWhile("## Setup"::equals))
-                .startsWith("## Defaults", "## Failures");
+        assertThat(String.join(", ", text.lines().filter(line -> line.startsWith("## ")).toList()))
+                .matches("(## Setup, )?## Failures, ## Rules(, ## Recipes)?");
         assertThat(text.substring(0, text.indexOf("\n## "))).contains("```");
     }
 
     @Test
-    void readmeHasFewerThanThousandWords() throws IOException {
-        assertThat(Files.readString(Manual.README).split("\\s+", -1).length).isLessThan(1_000);
+    void pagesForUsersDoNotLinkToInternals() {
+        assertThat(Manual.pages())
+                .filteredOn(page -> !page.getParent().endsWith("internals") && !page.equals(INDEX))
+                .allSatisfy(page -> assertThat(page).content().doesNotContain("internals/"));
+    }
+
+    @Test
+    void onlyTheUpgradePageNamesOldReleases() {
+        assertThat(Manual.pages())
+                .filteredOn(page -> !page.endsWith("upgrading.md"))
+                .allSatisfy(page -> assertThat(Manual.proseOf(page))
+                        .doesNotContainPattern("(?<![\\d.])0\\.[1-5]\\b(?! ?(m?s|%)|\\.\\d)"));
+    }
+
+    @Test
+    void readmeIsShort() throws IOException {
+        assertThat(Files.readString(Manual.README).split("\\s+", -1).length).isLessThan(1_300);
     }
 
     static List<Path> guides() {

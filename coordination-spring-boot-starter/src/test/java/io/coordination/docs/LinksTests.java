@@ -28,7 +28,8 @@ class LinksTests {
                 "../docs/production",
                 "../docs/reference",
                 "../docs/internals",
-                "../docs/contributing",
+                "../contributing",
+                "../tests/compatibility",
                 "../benchmarks",
                 "../sample-app"
             })

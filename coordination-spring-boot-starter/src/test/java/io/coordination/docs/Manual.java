@@ -7,19 +7,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The README and the pages below {@code docs}, except those about the build. */
+/** The README and the pages below {@code docs}. */
 final class Manual {
 
     static final Path PROJECT = Path.of("..");
     static final Path README = PROJECT.resolve("README.md");
     static final Path DOCS = PROJECT.resolve("docs");
-    static final Path CONTRIBUTING = DOCS.resolve("contributing");
+    static final Path CONTRIBUTING = PROJECT.resolve("contributing");
+    static final Path FORMATS = PROJECT.resolve("tests/compatibility/FORMATS.md");
 
     private Manual() {}
 
     static List<Path> pages() {
         return Stream.concat(Stream.of(README), pagesIn(DOCS).stream())
-                .filter(page -> !page.startsWith(CONTRIBUTING))
                 .toList();
     }
 

@@ -64,7 +64,7 @@ final class PropertiesPage {
     private static Map<String, String> headings() {
         Map<String, String> headings = new LinkedHashMap<>();
         headings.put("coordination", "This instance");
-        headings.put("coordination.locks", "Locks\n\nSee [locks](lock-api.md#settings).");
+        headings.put("coordination.locks", "Locks\n\nSee [locks](../guides/locks.md#properties).");
         headings.put(
                 "coordination.peers",
                 "Other instances\n\nSee [network](../production/network.md), [voters](../production/voters.md).");

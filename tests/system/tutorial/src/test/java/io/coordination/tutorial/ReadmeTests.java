@@ -21,10 +21,8 @@ class ReadmeTests {
     private static final String APPLICATION = """
         package shop;
 
-        import io.coordination.annotation.*;
-        import java.util.UUID;
+        IMPORTS
         import java.util.concurrent.Semaphore;
-        import org.springframework.transaction.annotation.Transactional;
         import org.springframework.web.bind.annotation.*;
 
         @org.springframework.boot.autoconfigure.SpringBootApplication
@@ -70,12 +68,13 @@ class ReadmeTests {
         Ports ports = new Ports(ProcessHandle.current().pid());
         int databasePort = ports.next();
         Project project = new Project(folder, Map.of(8080, ports.next(), 9092, databasePort));
+        String[] code = block("java").split("\n\n", 2);
         project.build(new Step(
                 List.of(
                         new Step.Change(
                                 false,
                                 "src/main/java/shop/ShopApplication.java",
-                                APPLICATION.replace("METHODS", block("java"))),
+                                APPLICATION.replace("IMPORTS", code[0]).replace("METHODS", code[1])),
                         new Step.Change(false, "src/main/resources/application.yml", block("yaml"))),
                 List.of()));
         // A database in the application's own memory would rightly cause a warning
