@@ -109,7 +109,8 @@ public interface DistributedLockManager extends AutoCloseable {
 
     /**
      * Holds a lease until the stage returned by {@code body} completes. The result completes with the outcome of that
-     * stage, after the lease has been released. Cancelling the result ends the wait, or cancels that stage.
+     * stage, after the lease has been released. Cancelling the result ends the wait, or cancels that stage. A fenced
+     * lease fences the thread of {@code body} only until {@code body} returns.
      */
     <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body);

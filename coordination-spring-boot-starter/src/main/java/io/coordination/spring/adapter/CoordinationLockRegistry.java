@@ -30,6 +30,8 @@ import org.springframework.scheduling.TaskScheduler;
  *   <li>Exceptions have other messages, which name the lock and the reason of the loss.
  * </ul>
  *
+ * <p>A deadlock through one of these locks is broken after 1.5 s, even within one instance.
+ *
  * <p>Requires Spring Integration 7. With version 6, use {@link LeaseLockRegistry}.
  */
 public class CoordinationLockRegistry
