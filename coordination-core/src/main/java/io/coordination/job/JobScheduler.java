@@ -8,6 +8,8 @@ package io.coordination.job;
  * scheduler.schedule(JobDefinition.cron("invoices", "0 0 * * * *"), invoices::send);
  * }</pre>
  *
+ * <p>Such a job always has a thread of its own, and never runs without the store.
+ *
  * <p>The methods change only this instance, so every instance must call them. Thread-safe.
  */
 public interface JobScheduler {

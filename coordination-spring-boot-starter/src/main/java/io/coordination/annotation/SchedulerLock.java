@@ -32,7 +32,8 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>The key of a scheduled method may read its bean, as in {@code target.tenant}. It is evaluated once at startup, and
  * becomes part of the job's name: {@code billing [north]}. Methods that share a lock have names such as {@code billing
- * (Billing.remind)}. The properties under {@code coordination.locks.names} override this annotation.
+ * (Billing.remind)}. Adding or removing such a method leaves the name, ticks and history of the other as they are.
+ * The properties under {@code coordination.locks.names} override this annotation.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

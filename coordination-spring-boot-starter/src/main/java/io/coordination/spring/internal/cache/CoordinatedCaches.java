@@ -89,7 +89,7 @@ public final class CoordinatedCaches implements AutoCloseable {
         return coordinator;
     }
 
-    /** Waits for up to 3 s to hear the other instances. */
+    /** Waits for up to 3 s to hear the other instances: until the first heartbeat after the join's timeout of 2 s. */
     public void start(DistributedLockManager locks) {
         loads.useLocks(locks);
         coordinator.start().join();

@@ -43,7 +43,10 @@ record ValueSnapshot(ByteBuffer state, Supplier<@Nullable Object> copies) {
         return new ValueSnapshot(ByteBuffer.wrap(state), () -> isFaithful ? reader.convert(state) : null);
     }
 
-    /** Hashes all fields, because {@code equals} often compares only an id. */
+    /**
+     * Hashes all fields, because {@code equals} often compares only an id. A value has no hash if it is too large, has
+     * a transient field, or contains an object of the JDK that is not serializable.
+     */
     static long hashOf(@Nullable Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
