@@ -28,8 +28,11 @@ public final class VectorClockManager<M> {
     /** The default capacity, that is, the maximum number of messages that are held back. */
     public static final int USUAL_ROOM = 1_024;
 
+    private static final int MAX_MEMBERS = 1_024;
+
     private final String self;
     private final int capacity;
+    private final boolean addsUnknownMembers;
     private final Mutex lock = new Mutex();
     private final CausalOrder<String> order = new CausalOrder<>();
 
@@ -43,6 +46,14 @@ public final class VectorClockManager<M> {
     private int size;
 
     /**
+     * Creates a manager that adds each member when a message first names it, up to 1,024 members. It holds back at most
+     * {@value #USUAL_ROOM} messages.
+     */
+    public VectorClockManager(String self) {
+        this(self, List.of(), USUAL_ROOM, true);
+    }
+
+    /**
      * Creates a manager that holds back at most {@value #USUAL_ROOM} messages. The members may or may not contain
      * {@code self}.
      */
@@ -52,11 +63,16 @@ public final class VectorClockManager<M> {
 
     /** Creates a manager that holds back at most the given number of messages. */
     public VectorClockManager(String self, Collection<String> members, int capacity) {
+        this(self, members, capacity, false);
+    }
+
+    private VectorClockManager(String self, Collection<String> members, int capacity, boolean addsUnknownMembers) {
         if (capacity < 1) {
             throw new IllegalArgumentException("The capacity must be at least 1 message, but was " + capacity + ".");
         }
         this.self = Objects.requireNonNull(self, "self");
         this.capacity = capacity;
+        this.addsUnknownMembers = addsUnknownMembers;
         clock = VectorClock.among(members).with(self, 0);
         members.forEach(this::add);
         add(self);
@@ -140,6 +156,9 @@ public final class VectorClockManager<M> {
     public Reception<M> receive(String sender, VectorClock stamp, M message) {
         Objects.requireNonNull(message, "message");
         return lock.call(() -> {
+            if (addsUnknownMembers) {
+                addMembersOf(stamp);
+            }
             long number = stamp.get(sender);
             Why reason = refusalReason(sender, stamp, number);
             if (reason != null) {
@@ -161,6 +180,15 @@ public final class VectorClockManager<M> {
             order.advance(sender, deliverer);
             return missingDependency != null ? missingDependency : new Deliverable<>(deliverer.delivered);
         });
+    }
+
+    private void addMembersOf(VectorClock stamp) {
+        List<String> unknown = stamp.entries().keySet().stream()
+                .filter(member -> !buffered.containsKey(member) && !departed.contains(member))
+                .toList();
+        if (buffered.size() + unknown.size() <= MAX_MEMBERS) {
+            unknown.forEach(member -> buffered.put(member, new HashMap<>()));
+        }
     }
 
     private @Nullable Why refusalReason(String sender, VectorClock stamp, long number) {

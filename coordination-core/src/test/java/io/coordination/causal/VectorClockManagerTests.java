@@ -37,6 +37,29 @@ class VectorClockManagerTests {
     }
 
     @Test
+    void managerWithoutMemberListAddsMembersFromMessages() {
+        var open = new VectorClockManager<String>("self");
+
+        assertThat(open.receive("b", VectorClock.parse("b:1,c:1"), "answer")).isEqualTo(new Buffered<>("c", 1));
+        assertThat(open.receive("c", VectorClock.parse("c:1"), "question")).isEqualTo(handled("question", "answer"));
+
+        open.remove("c");
+        assertThat(open.receive("c", VectorClock.parse("c:2"), "late")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
+    }
+
+    @Test
+    void managerWithoutMemberListRefusesMembersBeyondItsLimit() {
+        var open = new VectorClockManager<String>("self");
+        for (int i = 1; i < 1_024; i++) {
+            assertThat(open.receive("m" + i, VectorClock.parse("m" + i + ":1"), "m"))
+                    .isEqualTo(handled("m"));
+        }
+
+        assertThat(open.receive("b", VectorClock.parse("b:1"), "b")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
+        assertThat(open.receive("m1", VectorClock.parse("m1:2"), "m")).isEqualTo(handled("m"));
+    }
+
+    @Test
     void messagesFromOneMemberAreDeliveredInSendOrder() {
         assertThat(receive("b", "b:3")).isEqualTo(new Buffered<>("b", 1));
         assertThat(receive("b", "b:2")).isEqualTo(new Buffered<>("b", 1));

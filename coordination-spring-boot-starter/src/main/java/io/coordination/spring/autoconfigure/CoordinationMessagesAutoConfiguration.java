@@ -10,6 +10,7 @@ import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.causal.VectorClockManager;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableTopics;
@@ -165,6 +166,14 @@ public final class CoordinationMessagesAutoConfiguration {
                 properties, environment, new Messaging(typePolicy, work), links.gate, expectedTopics, parts);
         requireAutoConfiguredSynchronizer(runtime.publishing(), context);
         return runtime;
+    }
+
+    /** The type variable lets the application inject the bean with its own type of payload. */
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean(VectorClockManager.class)
+    <M> VectorClockManager<M> coordinationVectorClockManager(LocalInstance instance) {
+        return new VectorClockManager<>(instance.nodeId());
     }
 
     /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */

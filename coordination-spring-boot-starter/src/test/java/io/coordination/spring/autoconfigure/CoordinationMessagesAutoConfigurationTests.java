@@ -8,8 +8,10 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus.State;
 import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.Reception;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
+import io.coordination.causal.VectorClockManager;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
 import io.coordination.lock.LeaseStore;
@@ -26,6 +28,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -66,6 +70,45 @@ class CoordinationMessagesAutoConfigurationTests {
                     .isNotEmpty()
                     .containsOnly("close");
         });
+    }
+
+    record Chat(VectorClockManager<String> clocks) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v2"})
+    void vectorClockManagerIsLazy(String defaults) {
+        contextRunner.withPropertyValues("coordination.defaults=" + defaults).run(context -> {
+            assertThat(context).hasSingleBean(VectorClockManager.class);
+            assertThat(context.getBeanFactory().containsSingleton("coordinationVectorClockManager"))
+                    .isFalse();
+        });
+    }
+
+    @Test
+    void injectedVectorClockManagerHasTheNodeId() {
+        contextRunner
+                .withPropertyValues("coordination.node-id=box-a")
+                .withBean("first", Chat.class)
+                .withBean("second", Chat.class)
+                .run(context -> {
+                    VectorClockManager<String> clocks =
+                            context.getBean("first", Chat.class).clocks();
+
+                    assertThat(clocks.processMessage(new VectorClockManager<String>("box-b").createMessage("question")))
+                            .isEqualTo(new Reception.Deliverable<>(List.of("question")));
+                    assertThat(clocks.createMessage("answer").clock()).hasToString("box-a:1,box-b:1");
+                    assertThat(context.getBean("second", Chat.class).clocks()).isSameAs(clocks);
+                });
+    }
+
+    @Test
+    void ownVectorClockManagerReplacesTheDefault() {
+        var own = new VectorClockManager<String>("own");
+
+        contextRunner
+                .withBean(VectorClockManager.class, () -> own)
+                .run(context ->
+                        assertThat(context.getBean(VectorClockManager.class)).isSameAs(own));
     }
 
     @Test
