@@ -3,6 +3,10 @@ box-office:
   self: ${box}
   # Whether a request from this machine may halt an instance in the middle of a purchase: see the README.
   allow-crash: false
+  # How long the printer needs for each document.
+  print-time: 1500ms
+  # How long the button of the page cuts an instance off.
+  cut-off-seconds: 20
   ports:
     box-a: 8080
     box-b: 8081

@@ -26,10 +26,20 @@ export const news = () => read('api/news');
 export const timeline = (path) => read(path);
 export const instances = () => read('api/instances');
 export const crashButtonState = () => read('api/demo/crash');
-export const meter = (name) => read(`actuator/metrics/${name}?tag=name:seat`);
+export const meter = (name) => read(`actuator/metrics/${name}`);
+export const printer = () => read('api/printer');
+export const conversation = (id) => read(`api/conversations/${id}`);
+export const booking = () => read('api/booking');
+export const links = () => read('api/links');
 
 export const rush = (locked, buyers, seats) => write('api/rush', { locked, buyers, seats });
 export const hold = (seconds) => write('api/demo/hold', { seconds });
+export const print = () => write('api/printer', {});
+export const ask = (delaySeconds) => write('api/conversations', { delaySeconds });
+export const setConditions = (cardValid, paper) => write('api/booking/conditions', { cardValid, paper }, 'PUT');
+export const fire = (event) => write('api/booking', { event });
+export const cutOff = (instance) => write(`api/links/${instance}/cut`, {});
+export const reconnect = (instance) => write(`api/links/${instance}/cut`, { seconds: 0 });
 export const reserve = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer });
 export const release = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer }, 'DELETE');
 

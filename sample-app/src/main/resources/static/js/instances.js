@@ -1,8 +1,8 @@
 import * as api from './api.js';
 import { byId, element } from './dom.js';
-import { isoMillis, millis } from './format.js';
 
-const WORST_FIRST = ['gone', 'suspected', 'up'];
+/** An instance that is cut off suspects all others, so the best opinion of an instance counts. */
+const BEST_FIRST = ['up', 'suspected', 'gone'];
 const VOTER_STATES = { ready: 'voter', recovering: 'cannot vote yet', superseded: 'replaced by a newer instance' };
 
 const cards = new Map();
@@ -13,10 +13,6 @@ export async function refresh() {
   const self = all.find((instance) => instance.self);
   all.forEach((instance) => fill(card(instance), instance, all));
   byId('self').textContent = self.name;
-  if (self.report) {
-    byId('node').textContent = `${self.report.node} · scope: ${self.report.scope}`;
-    byId('node').title = `store: ${self.report.store}`;
-  }
   return { all, self };
 }
 
@@ -31,10 +27,6 @@ function card(instance) {
       { class: 'instance' },
       element('div', { class: 'instance-head' }, name, element('span', { class: 'state' })),
       element('p', { class: 'role' }),
-      element('p', { class: 'detail incarnation' }),
-      element('p', { class: 'detail terms' }),
-      element('p', { class: 'detail links' }),
-      element('p', { class: 'detail connections' }),
       element('p', { class: 'problems' }),
     );
     cards.set(instance.name, node);
@@ -54,17 +46,11 @@ function withCurrentHost(address) {
 
 function fill(node, instance, all) {
   const views = seenBy(instance, all);
-  const state = WORST_FIRST.find((word) => views.some((view) => view.state === word)) ?? (instance.report ? 'up' : 'gone');
-  const process = views.find((view) => view.process)?.process.split('/')[1];
-  const peers = instance.report?.peers;
+  const state = BEST_FIRST.find((word) => views.some((view) => view.state === word)) ?? (instance.report ? 'up' : 'gone');
   node.dataset.state = state;
   write(node, '.state', instance.self ? `${state}, serves this page` : state);
   write(node, '.role', [role(instance), ...ledGroups(instance).map(({ group }) => `leader of ${group}`)]);
-  write(node, '.incarnation', process ? `incarnation ${process}` : null);
-  write(node, '.links', links(instance.name, peers));
-  write(node, '.connections', connections(instance.name, all));
-  write(node, '.terms', ledGroups(instance).map(termOf));
-  write(node, '.problems', problems(views, peers));
+  write(node, '.problems', problems(state === 'up' ? [] : views, instance.report?.peers));
 }
 
 /** The state of this instance as each other instance reports it. */
@@ -81,20 +67,7 @@ function role({ report, ready }) {
   return VOTER_STATES[report.peers?.state] ?? (ready ? 'ready' : 'starting');
 }
 
-const links = (name, peers) =>
-  (peers?.members ?? [])
-    .filter(({ node }) => node !== name)
-    .map(({ node, state, roundTrip }) => `to ${node} ${roundTrip && state === 'up' ? millis(isoMillis(roundTrip)) : state}`);
-
-/** The connection states of an instance, as known to the instance that serves this page. */
-const connections = (name, all) =>
-  (all.find(({ self }) => self).report?.connections ?? [])
-    .filter(({ process }) => process.startsWith(`${name}/`))
-    .map((connection) => `${connection.name} ${connection.state}${connection.suspected ? ' (last known)' : ''}`);
-
 const ledGroups = ({ report }) => (report?.elections ?? []).filter(({ phase }) => phase === 'leader');
-
-const termOf = ({ group, term, last }) => `term ${term} of ${group}${last ? `: ${last.reason}` : ''}`;
 
 /** The reasons why other instances have no link to this instance, or refuse its requests. */
 const problems = (views, peers) => [

@@ -89,7 +89,7 @@ function holder(lock, left) {
   if (!lock.token) {
     return lock.heldBy ? `held by ${nodeId(lock.heldBy)}` : 'not held by any reachable instance';
   }
-  return `held for ${millis(isoMillis(lock.heldFor))} by ${nodeId(lock.holder.process)}, ${lock.holder.thread} · token ${lock.token}`
+  return `held for ${millis(isoMillis(lock.heldFor))} by ${nodeId(lock.holder.process)} · token ${lock.token}`
     + ` · lease: ${millis(left)} left`;
 }
 

@@ -1,22 +1,30 @@
+import * as booking from './booking.js';
+import * as conversation from './conversation.js';
 import * as evening from './evening.js';
 import * as instances from './instances.js';
+import * as links from './links.js';
 import * as locks from './locks.js';
 import * as meters from './meters.js';
 import * as news from './news.js';
 import * as operations from './operations.js';
+import * as printer from './printer.js';
 import * as purchase from './purchase.js';
 import * as rush from './rush.js';
+import * as tabs from './tabs.js';
 import { byId } from './dom.js';
 
 const POLL_MILLIS = 1000;
-const RUSH_POLL_MILLIS = 250;
+const BUSY_POLL_MILLIS = 250;
+
+/** The demonstrations that are polled only while their tab is open. */
+const DEMOS = { queue: printer, order: conversation, state: booking, links };
 
 let lastResponse = Date.now();
 let timer;
 let drawing = false;
 let redrawRequested = false;
 
-[rush, evening, locks].forEach((part) => part.start(redraw));
+[tabs, rush, evening, locks, ...Object.values(DEMOS)].forEach((part) => part.start(redraw));
 document.addEventListener('visibilitychange', redraw);
 redraw();
 
@@ -42,7 +50,8 @@ async function draw() {
     await purchase.refresh();
     await news.refresh(self);
     await meters.refresh();
-    pause = rushing ? RUSH_POLL_MILLIS : POLL_MILLIS;
+    const demoRunning = await DEMOS[tabs.current()]?.refresh(self);
+    pause = rushing || demoRunning ? BUSY_POLL_MILLIS : POLL_MILLIS;
     connected();
   } catch (problem) {
     disconnected(problem);
@@ -56,7 +65,7 @@ async function draw() {
 function connected() {
   lastResponse = Date.now();
   byId('banner').hidden = true;
-  byId('node').dataset.live = 'yes';
+  document.body.dataset.live = 'yes';
 }
 
 function disconnected(problem) {
@@ -64,5 +73,5 @@ function disconnected(problem) {
   const age = Math.round((Date.now() - lastResponse) / 1000);
   byId('banner').textContent = `The box office does not respond. The data is ${age} s old. Retrying.`;
   byId('banner').hidden = false;
-  byId('node').dataset.live = 'no';
+  document.body.dataset.live = 'no';
 }

@@ -5,7 +5,7 @@ import { count, millis } from './format.js';
 /** Draws the metrics of the seat lock. */
 export async function refresh() {
   const [acquire, held, contended, lost] = await Promise.all(
-    ['acquire', 'held', 'contended', 'lost'].map((name) => api.meter(`coordination.lock.${name}`)),
+    ['acquire', 'held', 'contended', 'lost'].map((name) => api.meter(`coordination.lock.${name}?tag=name:seat`)),
   );
   byId('meters').replaceChildren(
     fact('acquisitions', count(value(acquire, 'COUNT'))),

@@ -66,7 +66,7 @@ function undone({ id, rollbacks }, history) {
   return [...all.values()].map(({ name, failure }) => (failure ? `${name} (failed)` : name)).join(', ') || '–';
 }
 
-const title = ({ name, key }) => (key ? `${name} of seat ${key}` : name);
+const title = ({ name, key }) => (name === 'purchase' && key ? `${name} of seat ${key}` : name);
 const label = (name) => name.replaceAll('-', ' ');
 const time = (iso) => millis(isoMillis(iso));
 const sum = (byPriority) => Object.values(byPriority).reduce((all, count) => all + count, 0);

@@ -10,8 +10,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.http.HttpStatus;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -54,6 +56,23 @@ public class InstancesClient implements DisposableBean {
                     });
                     return bodies;
                 });
+    }
+
+    /** Posts JSON to one instance, and waits for its response. A failure becomes the status 502. */
+    public void post(String instance, String pathAndQuery, Object body) {
+        var request = HttpRequest.newBuilder(instances.address(instance, pathAndQuery))
+                .timeout(instances.timeout())
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(jsonMapper.writeValueAsString(body)))
+                .build();
+        boolean succeeded = send(request)
+                .handle((response, failure) -> failure == null && response.statusCode() == 200)
+                .join();
+        if (!succeeded) {
+            throw new ResponseStatusException(
+                    HttpStatus.BAD_GATEWAY,
+                    "The request to " + instance + " failed. Check that all instances are running.");
+        }
     }
 
     /** Sends a request to one instance. The future fails if that instance does not respond. */

@@ -35,7 +35,7 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
      * A JVM pause affects all three instances. It must neither expire a lease nor make an instance look unreachable.
      */
     private static final Map<String, String> EXTENDED_TIMEOUTS =
-            Map.of("coordination.peers.grant", "5s", "box-office.timeout", "30s");
+            Map.of("coordination.peers.grant", "5s", "box-office.timeout", "30s", "box-office.cut-off-seconds", "600");
 
     public static final Ports FREE_PORTS = new Ports(ProcessHandle.current().pid());
 

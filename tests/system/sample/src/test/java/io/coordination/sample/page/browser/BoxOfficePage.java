@@ -21,6 +21,8 @@ import org.springframework.core.io.ClassPathResource;
 /** The page object of the box office. */
 final class BoxOfficePage {
 
+    static final List<String> TABS = List.of("rush", "purchases", "queue", "order", "state", "links");
+
     private final ChromeDriver driver;
 
     private BoxOfficePage(ChromeDriver driver) {
@@ -35,10 +37,21 @@ final class BoxOfficePage {
         page.setColorScheme("light");
         driver.get(address);
         page.eventually()
-                .untilAsserted(() -> assertThat(
-                                (String) page.executeScript("return document.getElementById('node').dataset.live"))
+                .untilAsserted(() -> assertThat((String) page.executeScript("return document.body.dataset.live"))
                         .isEqualTo("yes"));
         return page;
+    }
+
+    /** Opens one of the {@link #TABS}. */
+    void openTab(String name) {
+        click(".tabs a[href='#" + name + "']");
+        eventually().until(() -> find("#" + name + "-tab").isDisplayed());
+    }
+
+    /** The texts of all matching elements, each on one line. */
+    List<String> texts(String css) {
+        return executeScript(
+                "return [...document.querySelectorAll(arguments[0])].map((node) => node.textContent)", css);
     }
 
     /** Polls for a condition, with a timeout that is long enough for a busy machine. */

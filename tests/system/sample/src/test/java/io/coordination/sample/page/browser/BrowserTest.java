@@ -18,5 +18,7 @@ import org.springframework.test.context.TestPropertySource;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(BrowserExtension.class)
 @BoxOfficeTest
-@TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:browser-tests;DB_CLOSE_DELAY=-1")
+@TestPropertySource(
+        properties = {"spring.datasource.url=jdbc:h2:mem:browser-tests;DB_CLOSE_DELAY=-1", "box-office.print-time=100ms"
+        })
 @interface BrowserTest {}

@@ -52,6 +52,18 @@ final class BusyPage implements AutoCloseable {
             assertThat(page.text("#news")).contains("reserved", "free again");
         });
         page.expectFailedRequests("/purchase?");
+        page.openTab("order");
+        page.click("#ask");
+        page.eventually()
+                .untilAsserted(() -> assertThat(page.text("#conversation")).contains("Held back"));
+        page.openTab("state");
+        page.click("#pay");
+        page.eventually()
+                .untilAsserted(() -> assertThat(page.text("#booking-steps")).contains("rolled back"));
+        page.openTab("queue");
+        page.eventually().until(() -> page.count("#submitted li") > 0);
+        page.openTab("links");
+        page.eventually().until(() -> page.count("#link-views .panel") == 3);
     }
 
     @Override

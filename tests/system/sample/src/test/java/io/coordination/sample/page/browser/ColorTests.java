@@ -33,7 +33,7 @@ class ColorTests {
         page.setColorScheme(scheme);
         try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
             busy.awaitFilled(page);
-            page.click("#details");
+            page.executeScript("document.querySelectorAll('main > section').forEach((tab) => (tab.hidden = false))");
 
             List<Map<String, Object>> texts = page.runWithScriptFile("colors.js", "showRareStates(); return texts()");
             assertThat(texts)
@@ -47,6 +47,8 @@ class ColorTests {
                             "The books balance:",
                             "undone",
                             "45 € refunded",
+                            "rolled back",
+                            "Connection states",
                             "Hold a seat’s lock for 10 s");
             assertThat(texts.stream()
                             .filter(text -> contrast(text) < MIN_CONTRAST)

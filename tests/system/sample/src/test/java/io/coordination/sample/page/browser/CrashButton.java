@@ -13,6 +13,7 @@ public final class CrashButton implements AutoCloseable {
     /** Opens the page of an instance. */
     public CrashButton(URI instance) {
         page = BoxOfficePage.open(BrowserExtension.chromium().driver(), "http://127.0.0.1:" + instance.getPort() + "/");
+        page.openTab("purchases");
     }
 
     /** Crashes a purchase of the first seat, waits until the seat is free again, and returns the timeline. */

@@ -8,12 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient;
-import tools.jackson.databind.JsonNode;
 
 @BrowserTest
 class InstanceCardsTests {
 
-    private static final String LOCK_BUTTONS = ":is(#hold, .action)";
+    private static final String LOCK_BUTTONS = ":is(#hold, .ticket .action)";
 
     @Autowired
     RestTestClient http;
@@ -29,26 +28,7 @@ class InstanceCardsTests {
     }
 
     @Test
-    void detailsShowIncarnationAndRoundTrips(BoxOfficePage page) {
-        page.click("#details");
-        JsonNode boxB = cluster.get("box-a", "/actuator/coordination")
-                .path("peers")
-                .path("members")
-                .path(0);
-        assertThat(boxB.path("node").asString()).isEqualTo("box-b");
-
-        page.eventually().untilAsserted(() -> {
-            String process = boxB.path("process").asString();
-            assertThat(page.text("#instances :nth-child(2) .incarnation"))
-                    .isEqualTo("incarnation " + process.substring("box-b/".length()));
-            assertThat(page.text("#instances :nth-child(2) .links"))
-                    .matches("to box-a [\\d.]+ m?s · to box-c [\\d.]+ m?s");
-            assertThat(page.find("#instances .problems").isDisplayed()).isFalse();
-        });
-    }
-
-    @Test
-    void hidesIncarnationsAndTermsUntilRequested(BoxOfficePage page) {
+    void namesLeaderAndHoldersWithoutIncarnations(BoxOfficePage page) {
         try (var held = new HeldSeat(lockManager("box-b"), new BoxOfficeApi(http).eveningSeatId(82), 0)) {
             page.eventually().untilAsserted(() -> {
                 assertThat(page.text("#instances")).containsOnlyOnce("leader of expiry");
@@ -58,30 +38,10 @@ class InstanceCardsTests {
             assertThat(page.text("body")).doesNotContainPattern("incarnation|term \\d|box-[abc]/\\d");
             assertThat(page.lockText("leader expiry")).isEmpty();
         }
-
-        page.click("#details");
-
-        page.eventually()
-                .untilAsserted(() -> assertThat(page.text("#instances"))
-                        .containsPattern("incarnation \\d+")
-                        .containsPattern("term \\d+ of expiry: \\w+"));
-    }
-
-    @Test
-    void detailsShowConnectionStates(BoxOfficePage page) {
-        page.click("#details");
-
-        page.eventually().untilAsserted(() -> {
-            for (int i = 1; i <= 3; i++) {
-                assertThat(page.text("#instances :nth-child(" + i + ") .connections"))
-                        .isEqualTo("instances connected");
-            }
-        });
     }
 
     @Test
     void showsWhyAnInstanceIsGone(BoxOfficePage page) {
-        page.click("#details");
         modifyResponses(page, """
                 for (const { report } of all) {
                   Object.assign(report.peers.members.find(({ node }) => node === 'box-c') ?? {}, { state: 'gone', problem: 'connection refused' });
@@ -93,7 +53,6 @@ class InstanceCardsTests {
             assertThat(page.text("#instances :nth-child(3) .role")).isEqualTo("no response");
             assertThat(page.text("#instances :nth-child(3) .problems"))
                     .isEqualTo("seen from box-a: connection refused · seen from box-b: connection refused");
-            assertThat(page.text("#instances :first-child .links")).endsWith(" · to box-c gone");
         });
     }
 
@@ -128,7 +87,7 @@ class InstanceCardsTests {
         page.click("#instances a");
 
         page.eventually().untilAsserted(() -> {
-            assertThat(page.text("#node")).isEqualTo("box-b · scope: cluster box-office");
+            assertThat(page.text("#self")).isEqualTo("box-b");
             assertThat(instanceStates(page)).containsExactly("box-a up", "box-b up, serves this page", "box-c up");
         });
     }
@@ -140,7 +99,7 @@ class InstanceCardsTests {
             held.addWaiters(lockManager("box-c"), 2);
             page.eventually()
                     .untilAsserted(() -> assertThat(page.lockText(held.title()))
-                            .contains("3 waiting", "by box-b,", "1 at box-b, 2 at box-c"));
+                            .contains("3 waiting", "by box-b", "1 at box-b, 2 at box-c"));
             assertThat(page.count("#evening #seat-" + seatId + ".locked")).isEqualTo(1);
         }
     }

@@ -37,24 +37,30 @@ class KeyboardTests {
     void tabReachesAllControlsWithVisibleFocus(String scheme, BoxOfficePage page) {
         page.setColorScheme(scheme);
 
-        assertThat(tabStops(page)).isEqualTo(expectedTabStops());
-        // Every control is a tab stop. The seats share one stop, and arrow keys move between them
-        assertThat(page.<List<String>>runWithScriptFile("focus.js", "return targets()"))
-                .containsExactlyInAnyOrderElementsOf(expectedTabStops());
+        for (String tab : BoxOfficePage.TABS) {
+            page.openTab(tab);
+            // Makes the Tab key begin at the top of the page
+            page.executeScript("document.body.tabIndex = -1; document.body.focus(); scrollTo(0, 0)");
+
+            assertThat(tabStops(page)).isEqualTo(expectedTabStops(tab));
+            // Every control is a tab stop. The seats share one stop, and arrow keys move between them
+            assertThat(page.<List<String>>runWithScriptFile("focus.js", "return targets()"))
+                    .containsExactlyInAnyOrderElementsOf(expectedTabStops(tab));
+        }
     }
 
     @Test
-    void skipLinkJumpsToRushPanel(BoxOfficePage page) {
+    void skipLinkJumpsToContent(BoxOfficePage page) {
         page.setViewport(1280, 400);
         page.press(Keys.TAB);
-        assertThat(page.focusedSelector()).isEqualTo("a[href='#rushes']");
+        assertThat(page.focusedSelector()).isEqualTo("a[href='#content']");
 
         page.press(Keys.ENTER);
 
         page.eventually().untilAsserted(() -> {
-            assertThat(page.count("#rushes:target")).isEqualTo(1);
+            assertThat(page.count("#content:target")).isEqualTo(1);
             assertThat(page.<Number>executeScript(
-                                    "return document.getElementById('rushes').getBoundingClientRect().top")
+                                    "return document.getElementById('content').getBoundingClientRect().top")
                             .doubleValue())
                     .isBetween(-1.0, 1.0);
         });
@@ -64,7 +70,7 @@ class KeyboardTests {
 
     @Test
     void rushCanBeStartedByKeyboardWithoutLosingFocus(BoxOfficePage page) {
-        page.executeScript("document.getElementById('details').focus()");
+        page.executeScript("document.querySelector('.tabs a:last-child').focus()");
         page.press(Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
         page.runWhenEnabled("#without-lock .action", () -> page.press(Keys.ENTER));
         awaitRush(page, "WITHOUT_LOCK", "#without-lock");
@@ -76,6 +82,7 @@ class KeyboardTests {
 
     @Test
     void seatCanBeReservedByKeyboard(BoxOfficePage page) {
+        page.openTab("purchases");
         String firstSeatSelector = seatSelector(0);
         page.executeScript("document.getElementById('buyer').focus()");
         page.press(Keys.TAB);
@@ -107,27 +114,29 @@ class KeyboardTests {
         page.eventually().untilAsserted(() -> assertThat(page.text("#choice")).isEqualTo("Seat B1 is free again."));
     }
 
-    private List<String> expectedTabStops() {
-        return List.of(
-                "a[href='#rushes']",
-                "#dashboard",
-                linkSelector("box-b"),
-                linkSelector("box-c"),
-                "#details",
-                "#buyers",
-                "#seats",
-                "#without-lock button.action",
-                "#with-lock button.action",
-                "#buyer",
-                seatSelector(0),
-                "#reserve",
-                "#buy",
-                "#release",
-                "#fault",
-                "#crash",
-                "#hold",
-                "a[href='actuator/metrics/coordination.lock.acquire?tag=name:seat']",
-                "a[href='actuator/coordination']");
+    private List<String> expectedTabStops(String tab) {
+        List<String> stops = new ArrayList<>(
+                List.of("a[href='#content']", "#dashboard", linkSelector("box-b"), linkSelector("box-c")));
+        BoxOfficePage.TABS.forEach(name -> stops.add("a[href='#" + name + "']"));
+        stops.addAll(
+                switch (tab) {
+                    case "rush" ->
+                        List.of(
+                                "#buyers",
+                                "#seats",
+                                "#without-lock button.action",
+                                "#with-lock button.action",
+                                "a[href='actuator/metrics/coordination.lock.acquire?tag=name:seat']",
+                                "#hold");
+                    case "purchases" ->
+                        List.of("#buyer", seatSelector(0), "#reserve", "#buy", "#release", "#fault", "#crash");
+                    case "queue" -> List.of("#print", "a[href='actuator/metrics/coordination.operation.queued']");
+                    case "order" -> List.of("#ask", "#delay");
+                    case "state" -> List.of("#expired-card", "#no-paper", "#pay", "#refund");
+                    default -> List.of("#cut");
+                });
+        stops.add("a[href='actuator/coordination']");
+        return stops;
     }
 
     /** Tabs through the page, checks that each focus indicator is visible, and returns the stops. */

@@ -13,7 +13,7 @@ class LoadingTests {
 
     @Test
     void loadsWithoutErrorsOrExternalRequests(BoxOfficePage page) {
-        assertThat(page.text("#node")).isEqualTo("box-a · scope: cluster box-office");
+        assertThat(page.text("#self")).isEqualTo("box-a");
         assertThat(page.count("#evening .seat")).isEqualTo(96);
         assertThat(page.count("#meters dd")).isEqualTo(6);
         assertThat(page.find("#banner").isDisplayed()).isFalse();

@@ -21,6 +21,7 @@ class NewsPanelTests {
 
     @Test
     void showsNewsOfOtherInstancesInOrder(BoxOfficePage page) {
+        page.openTab("purchases");
         buy("box-b", 60, "CARD_DECLINED");
         buy("box-c", 61, "NONE");
 
@@ -35,6 +36,7 @@ class NewsPanelTests {
 
     @Test
     void existingLinesAreNotRedrawn(BoxOfficePage page) {
+        page.openTab("purchases");
         buy("box-b", 62, "NONE");
         page.eventually().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold on box-b, latest"));
         page.executeScript("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
@@ -48,6 +50,7 @@ class NewsPanelTests {
 
     @Test
     void remoteSaleUpdatesSeatWithoutPolling(BoxOfficePage page) {
+        page.openTab("purchases");
         SpanningBroker broker = cluster.instance("box-b").getBean(SpanningBroker.class);
         long sentBefore = broker.counts().sent();
         page.executeScript("window.fetch = () => new Promise(() => {})");

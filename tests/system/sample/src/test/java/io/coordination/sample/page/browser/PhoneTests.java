@@ -29,13 +29,15 @@ class PhoneTests {
         page.setViewport(width, 740);
         try (var busyPage = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
             busyPage.awaitFilled(page);
-            page.click("#details");
 
-            List<Long> widths = page.executeScript(
-                    "const { clientWidth, scrollWidth } = document.documentElement; return [clientWidth, scrollWidth]");
-            assertThat(widths).containsExactly((long) width, (long) width);
-            assertThat(page.<List<String>>runWithScriptFile("reach.js", "return overflowing()"))
-                    .isEmpty();
+            for (String tab : BoxOfficePage.TABS) {
+                page.openTab(tab);
+                List<Long> widths = page.executeScript(
+                        "const { clientWidth, scrollWidth } = document.documentElement; return [clientWidth, scrollWidth]");
+                assertThat(widths).containsExactly((long) width, (long) width);
+                assertThat(page.<List<String>>runWithScriptFile("reach.js", "return overflowing()"))
+                        .isEmpty();
+            }
         }
     }
 
@@ -43,8 +45,12 @@ class PhoneTests {
     void everyControlCanBeTapped(BoxOfficePage page) {
         page.setViewport(360, 740);
 
-        assertThat(page.<List<String>>runWithScriptFile("reach.js", "return untappable()"))
-                .isEmpty();
+        for (String tab : BoxOfficePage.TABS) {
+            page.openTab(tab);
+            assertThat(page.<List<String>>runWithScriptFile("reach.js", "return untappable()"))
+                    .isEmpty();
+        }
+        page.openTab("rush");
         page.enterText("#buyers", "8");
         page.enterText("#seats", "6");
         page.click("#with-lock .action");

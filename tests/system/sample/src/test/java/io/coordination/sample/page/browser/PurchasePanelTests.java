@@ -25,6 +25,7 @@ class PurchasePanelTests {
 
     @Test
     void showsEachStepOfAPurchase(BoxOfficePage page) {
+        page.openTab("purchases");
         selectSeat(page, 40);
         buy(page, "NONE");
 
@@ -45,6 +46,7 @@ class PurchasePanelTests {
 
     @Test
     void showsRollbacksInReverseOrder(BoxOfficePage page) {
+        page.openTab("purchases");
         selectSeat(page, 41);
         buy(page, "OUT_OF_PAPER");
 
@@ -68,6 +70,7 @@ class PurchasePanelTests {
 
     @Test
     void showsTimeoutWhileThePurchaseStillRuns(BoxOfficePage page) {
+        page.openTab("purchases");
         selectSeat(page, 42);
         buy(page, "SLOW_PAYMENT");
         page.eventually()
@@ -102,6 +105,7 @@ class PurchasePanelTests {
 
     @Test
     void crashButtonIsDisabledInASharedJvm(BoxOfficePage page) {
+        page.openTab("purchases");
         selectSeat(page, 43);
 
         assertThat(page.count("#buy[aria-disabled=false]")).isEqualTo(1);

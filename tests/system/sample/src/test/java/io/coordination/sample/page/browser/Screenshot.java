@@ -7,12 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/** Takes the screenshot for the sample's README. This is not a test; the README has the command that runs it. */
+/** Takes a picture of each tab. This is not a test; contributing/tests.md has the command that runs it. */
 @BrowserTest
+@TestPropertySource(properties = "box-office.print-time=1500ms")
 class Screenshot {
 
     @Autowired
@@ -22,12 +23,24 @@ class Screenshot {
     BoxOfficeCluster cluster;
 
     @Test
-    void captureBusyPage(BoxOfficePage page) throws IOException {
-        page.setViewport(Integer.getInteger("screenshot.width", 1280), 900);
+    void captureTabs(BoxOfficePage page) throws IOException {
+        page.setViewport(Integer.getInteger("screenshot.width", 1280), 600);
         page.setColorScheme(System.getProperty("screenshot.colors", "light"));
         var api = new BoxOfficeApi(http);
         api.post("/api/rush?locked=false");
         api.post("/api/rush?locked=true");
+        page.eventually().until(() -> page.count(".facts") == 2);
+        // The README shows only the rush
+        String showBelowRush =
+                "document.querySelectorAll('#rush-tab > section, footer').forEach((node) => (node.hidden = !arguments[0]))";
+        page.executeScript(showBelowRush, false);
+        capture(page, "box-office");
+        page.executeScript(showBelowRush, true);
+        page.click("#hold");
+        page.eventually().until(() -> page.text("#held").contains("3 waiting"));
+        capture(page, "box-office-rush");
+
+        page.openTab("purchases");
         for (int seatIndex : new int[] {15, 16, 17}) {
             api.post("/api/seats/" + api.eveningSeatId(seatIndex) + "/purchase?buyer=ada");
         }
@@ -42,23 +55,37 @@ class Screenshot {
                         assertThat(page.count("#timeline [data-kind=UNDONE]")).isEqualTo(2));
         page.expectFailedRequests("/purchase?");
         api.post("/api/seats/" + api.eveningSeatId(22) + "/purchase?buyer=bob&fault=OUT_OF_PAPER");
-        // Use the keyboard, because a hover effect would show in the screenshot
-        page.executeScript("document.getElementById('hold').focus()");
-        page.press(Keys.SPACE);
-        page.eventually().untilAsserted(() -> {
-            assertThat(page.count(".facts")).isEqualTo(2);
-            assertThat(page.count("#evening [data-status=SOLD]")).isEqualTo(5);
-            assertThat(page.count("#evening [data-status=RESERVED]")).isEqualTo(1);
-            assertThat(page.text("#held")).contains("3 waiting");
-        });
+        page.eventually().until(() -> page.count("#evening [data-status=SOLD]") == 5);
+        capture(page, "box-office-purchases");
 
-        page.executeScript("document.activeElement.blur()");
-        Files.write(outputFile(), page.screenshot());
+        page.openTab("queue");
+        page.click("#print");
+        page.eventually().until(() -> page.count("#printed b") >= 1);
+        capture(page, "box-office-queue");
+
+        page.openTab("order");
+        page.click("#ask");
+        page.eventually().until(() -> page.text("#conversation").contains("Held back"));
+        capture(page, "box-office-order");
+
+        page.openTab("state");
+        page.click("#pay");
+        page.eventually().until(() -> page.text("#booking-steps").contains("rolled back"));
+        capture(page, "box-office-state");
+
+        page.openTab("links");
+        page.click("#cut");
+        page.eventually()
+                .until(() -> page.count("[data-role='cut off']") == 1
+                        && page.count("[data-role=leader]") == 1
+                        && page.texts("#network text").contains("gone"));
+        capture(page, "box-office-links");
+        page.click("#cut");
+        page.eventually().until(() -> page.count("#network .link[data-tone=good]") == 3);
     }
 
-    /** Returns the output file. Its configured path is relative to the root of the project. */
-    private static Path outputFile() {
-        return Path.of("../../..")
-                .resolve(System.getProperty("screenshot", "tests/system/sample/target/box-office.png"));
+    private static void capture(BoxOfficePage page, String name) throws IOException {
+        page.executeScript("document.activeElement.blur(); scrollTo(0, 0)");
+        Files.write(Path.of("target", name + ".png"), page.screenshot());
     }
 }

@@ -1,0 +1,122 @@
+package io.coordination.sample.link;
+
+import io.coordination.channel.Channel;
+import io.coordination.channel.Member;
+import io.coordination.channel.MemberState;
+import io.coordination.connection.ConnectionState;
+import io.coordination.connection.ConnectionStateSynchronizer;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.Leader;
+import io.coordination.sample.instance.Instances;
+import io.coordination.sample.instance.InstancesClient;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+
+/** Shows what each instance knows of the others. It asks them over HTTP, which a cut leaves working. */
+@RestController
+@RequestMapping("/api/links")
+class LinkController {
+
+    private static final String GROUP = "expiry";
+
+    private final ObjectProvider<Channel> channel;
+    private final ConnectionStateSynchronizer connections;
+    private final InstanceCoordinator coordinator;
+    private final @Nullable SwitchedTransport transport;
+    private final Instances instances;
+    private final InstancesClient client;
+
+    LinkController(
+            ObjectProvider<Channel> channel,
+            ConnectionStateSynchronizer connections,
+            InstanceCoordinator coordinator,
+            ObjectProvider<SwitchedTransport> transport,
+            Instances instances,
+            InstancesClient client) {
+        this.channel = channel;
+        this.connections = connections;
+        this.coordinator = coordinator;
+        this.transport = transport.getIfAvailable();
+        this.instances = instances;
+        this.client = client;
+    }
+
+    /**
+     * The state of an instance's connection to the others.
+     *
+     * @param stale whether there is no link to that instance, so that the state is the last known one
+     */
+    record Connection(String instance, ConnectionState state, boolean stale) {}
+
+    /**
+     * What one instance knows.
+     *
+     * @param links the state of its link to each other instance
+     * @param leader null if it knows of no leader
+     */
+    record View(
+            Map<String, MemberState> links,
+            List<Connection> connections,
+            @Nullable String leader,
+            boolean leads,
+            boolean cutOff,
+            boolean canBeCutOff) {}
+
+    @GetMapping
+    CompletableFuture<Map<String, View>> views() {
+        return client.getFromAll("/api/links/own", View.class);
+    }
+
+    @GetMapping("/own")
+    View ownView() {
+        Leader leader = coordinator.status(GROUP).leader();
+        return new View(
+                channel.stream()
+                        .flatMap(links -> links.members().stream())
+                        .collect(Collectors.toMap(Member::node, Member::state)),
+                connections.connections().stream()
+                        .filter(status -> status.name().equals(ConnectionStateSynchronizer.INSTANCES))
+                        .map(status -> new Connection(status.owner().nodeId(), status.state(), status.isSuspected()))
+                        .toList(),
+                leader == null ? null : leader.process().nodeId(),
+                coordinator.isLeader(GROUP),
+                transport != null && transport.isCutOff(),
+                transport != null);
+    }
+
+    /** Cuts an instance off for some seconds. With 0 seconds, it returns now. */
+    @PostMapping("/{instance}/cut")
+    void cutOff(
+            @PathVariable String instance,
+            @RequestParam(defaultValue = "${box-office.cut-off-seconds}") @Min(0) @Max(600) int seconds) {
+        if (transport == null) {
+            throw new ResponseStatusException(
+                    HttpStatus.FORBIDDEN,
+                    "Links can be cut only while all instances share a JVM. Stop a process instead.");
+        }
+        if (instance.equals(instances.self())) {
+            transport.cutOffFor(Duration.ofSeconds(seconds));
+        } else if (instances.addresses().containsKey(instance)) {
+            client.post(instance, "/api/links/" + instance + "/cut?seconds=" + seconds, Map.of());
+        } else {
+            throw new ResponseStatusException(
+                    HttpStatus.NOT_FOUND,
+                    "The instance must be one of " + instances.addresses().keySet() + ".");
+        }
+    }
+}
