@@ -34,7 +34,8 @@ abstract class PublicApiRules {
     private static final Pattern TAG = Pattern.compile("\\* @hidden\\b");
     private static final Pattern TAG_AND_ANNOTATION = Pattern.compile("\\* @hidden\\s+\\*/\\s+@Internal\\b");
 
-    private static final Set<String> LISTED = read(Path.of("../tests/compatibility/public-types.txt")).lines().collect(Collectors.toSet());
+    private static final Set<String> LISTED =
+            read(Path.of("../tests/compatibility/public-types.txt")).lines().collect(Collectors.toSet());
 
     /** The types that another package can refer to, including nested ones. */
     private static final List<JavaClass> VISIBLE_TYPES =
@@ -42,10 +43,13 @@ abstract class PublicApiRules {
 
     @Test
     void publicTypesAreListedOrInternal() {
-        assertNoProblems(topLevelTypes()
-                .filter(type -> !isInternal(type) && !LISTED.contains(type.getName()))
-                .map(type -> type.getName() + " is public, but is neither internal nor part of the API. Move it to an"
-                        + " `internal` package, or list it in tests/compatibility/public-types.txt if applications need it."));
+        assertNoProblems(
+                topLevelTypes()
+                        .filter(type -> !isInternal(type) && !LISTED.contains(type.getName()))
+                        .map(
+                                type -> type.getName()
+                                        + " is public, but is neither internal nor part of the API. Move it to an"
+                                        + " `internal` package, or list it in tests/compatibility/public-types.txt if applications need it."));
     }
 
     @Test
@@ -55,10 +59,12 @@ abstract class PublicApiRules {
                 .map(JavaClass::getName)
                 .collect(Collectors.toSet());
 
-        assertNoProblems(LISTED.stream()
-                .filter(name -> !api.contains(name))
-                .map(name -> name
-                        + " is listed in tests/compatibility/public-types.txt, so it must exist, be public, and not be internal."));
+        assertNoProblems(
+                LISTED.stream()
+                        .filter(name -> !api.contains(name))
+                        .map(
+                                name -> name
+                                        + " is listed in tests/compatibility/public-types.txt, so it must exist, be public, and not be internal."));
     }
 
     @Test

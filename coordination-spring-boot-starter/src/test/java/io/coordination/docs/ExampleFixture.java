@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Provides the names that {@linkplain ExampleClass examples} use without defining them. */
@@ -98,6 +99,7 @@ public abstract class ExampleFixture {
 
         final List<String> calls = new CopyOnWriteArrayList<>();
         final Map<Long, Object> paid = new ConcurrentHashMap<>();
+        final AtomicBoolean refusesNextBooking = new AtomicBoolean();
         volatile boolean isDeclining;
 
         public void ship(long id) {
@@ -165,6 +167,9 @@ public abstract class ExampleFixture {
 
         public void book(Object bookingId) {
             calls.add("book " + bookingId);
+            if (refusesNextBooking.getAndSet(false)) {
+                throw new IllegalStateException("No seat is left.");
+            }
         }
 
         public void cancel(Object bookingId) {

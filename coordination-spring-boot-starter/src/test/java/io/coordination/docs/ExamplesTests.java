@@ -76,6 +76,9 @@ class ExamplesTests {
                     if (example.text().contains("payments.refund(")) {
                         assertFailedClicksKeepThePayment(example, classes, shop);
                     }
+                    if (example.text().contains("hotels.cancel(")) {
+                        assertFailedStepUndoesBothSteps(example, classes);
+                    }
                 }));
     }
 
@@ -87,6 +90,15 @@ class ExamplesTests {
 
         assertThat(shop.calls).last().asString().startsWith("refund");
         assertThat(shop.paid).hasSize(1);
+    }
+
+    private static void assertFailedStepUndoesBothSteps(Example example, Path classes) {
+        ExampleFixture.Shop shop = new ExampleFixture.Shop();
+        shop.refusesNextBooking.set(true);
+
+        assertThatThrownBy(() -> run(example, classes, shop)).hasRootCauseMessage("No seat is left.");
+
+        assertThat(shop.calls).filteredOn(call -> call.startsWith("cancel")).hasSize(2);
     }
 
     private static void run(Example example, Path classes, ExampleFixture.Shop shop) throws Exception {

@@ -80,8 +80,8 @@ class InlineCodeTests {
     @Test
     void namedTypesAndMembersExist() throws IOException {
         List<String> problems = new ArrayList<>();
-        for (Path page :
-                Stream.concat(Manual.pages().stream(), Stream.of(ARCHITECTURE, Manual.FORMATS)).toList()) {
+        for (Path page : Stream.concat(Manual.pages().stream(), Stream.of(ARCHITECTURE, Manual.FORMATS))
+                .toList()) {
             findWrongNames(page, Manual.proseOf(page)).forEach(name -> problems.add(page + ": " + name));
         }
 

@@ -30,7 +30,9 @@ class LayoutTests {
     void guideHasExampleThenFailuresThenRules(Path guide) throws IOException {
         String text = Files.readString(guide);
 
-        assertThat(String.join(", ", text.lines().filter(line -> line.startsWith("## ")).toList()))
+        assertThat(String.join(
+                        ", ",
+                        text.lines().filter(line -> line.startsWith("## ")).toList()))
                 .matches("(## Setup, )?## Failures, ## Rules(, ## Recipes)?");
         assertThat(text.substring(0, text.indexOf("\n## "))).contains("```");
     }

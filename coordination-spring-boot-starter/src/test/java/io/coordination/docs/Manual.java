@@ -19,8 +19,7 @@ final class Manual {
     private Manual() {}
 
     static List<Path> pages() {
-        return Stream.concat(Stream.of(README), pagesIn(DOCS).stream())
-                .toList();
+        return Stream.concat(Stream.of(README), pagesIn(DOCS).stream()).toList();
     }
 
     static List<Path> pagesIn(Path folder) {
