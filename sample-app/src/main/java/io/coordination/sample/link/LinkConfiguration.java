@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
@@ -18,6 +19,7 @@ import org.springframework.context.annotation.Profile;
  */
 @Configuration(proxyBeanMethods = false)
 @Profile("!one-instance")
+@ConditionalOnBooleanProperty(name = "coordination.peers.enabled", matchIfMissing = true)
 class LinkConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkConfiguration.class);
