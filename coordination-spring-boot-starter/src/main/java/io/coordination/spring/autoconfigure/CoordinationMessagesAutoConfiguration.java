@@ -168,12 +168,15 @@ public final class CoordinationMessagesAutoConfiguration {
         return runtime;
     }
 
-    /** The type variable lets the application inject the bean with its own type of payload. */
+    /**
+     * The type variable lets the application inject the bean with its own type of payload. The name includes the
+     * incarnation, or other instances would take the messages after a restart for duplicates.
+     */
     @Bean
     @Lazy
     @ConditionalOnMissingBean(VectorClockManager.class)
     <M> VectorClockManager<M> coordinationVectorClockManager(LocalInstance instance) {
-        return new VectorClockManager<>(instance.nodeId());
+        return new VectorClockManager<>(instance.id().toString());
     }
 
     /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */

@@ -96,9 +96,24 @@ class CoordinationMessagesAutoConfigurationTests {
 
                     assertThat(clocks.processMessage(new VectorClockManager<String>("box-b").createMessage("question")))
                             .isEqualTo(new Reception.Deliverable<>(List.of("question")));
-                    assertThat(clocks.createMessage("answer").clock()).hasToString("box-a:1,box-b:1");
+                    assertThat(clocks.createMessage("answer").clock())
+                            .asString()
+                            .matches("box-a/\\d+:1,box-b:1");
                     assertThat(context.getBean("second", Chat.class).clocks()).isSameAs(clocks);
                 });
+    }
+
+    @Test
+    void messagesOfARestartedInstanceAreNotTakenForDuplicates() {
+        var receiver = new VectorClockManager<String>("box-b");
+        ApplicationContextRunner instance =
+                contextRunner.withPropertyValues("coordination.node-id=box-a").withBean(Chat.class);
+
+        for (String text : List.of("before the restart", "after the restart")) {
+            instance.run(context -> assertThat(receiver.processMessage(
+                            context.getBean(Chat.class).clocks().createMessage(text)))
+                    .isEqualTo(new Reception.Deliverable<>(List.of(text))));
+        }
     }
 
     @Test

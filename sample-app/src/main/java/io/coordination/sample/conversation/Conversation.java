@@ -36,7 +36,7 @@ final class Conversation {
     }
 
     /**
-     * What has happened to a message on this instance.
+     * Records that this instance has sent, held back or delivered a message.
      *
      * @param clock the vector clock that the message carries
      */

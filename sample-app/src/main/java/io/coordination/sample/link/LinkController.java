@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Shows what each instance knows of the others. It asks them over HTTP, which a cut leaves working. */
+/** Serves each instance's view of the others. It asks them over HTTP, which a cut leaves working. */
 @RestController
 @RequestMapping("/api/links")
 class LinkController {
@@ -64,7 +64,7 @@ class LinkController {
     record Connection(String instance, ConnectionState state, boolean stale) {}
 
     /**
-     * What one instance knows.
+     * The links, the connection states and the leader, as one instance sees them.
      *
      * @param links the state of its link to each other instance
      * @param leader null if it knows of no leader

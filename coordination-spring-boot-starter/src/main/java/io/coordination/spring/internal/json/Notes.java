@@ -10,7 +10,7 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * What the writer of a value tells its readers besides the JSON; see {@code tests/compatibility/FORMATS.md}.
+ * The metadata that the writer of a value sends with the JSON; see {@code tests/compatibility/FORMATS.md}.
  *
  * @param isVerified whether the writer has read the value back unchanged
  * @param scalarLetters see {@link ScalarClasses}
