@@ -5,7 +5,7 @@
 x-instance: &instance
   image: eclipse-temurin:17-jre
   volumes:
-    - ../../sample-app/target/sample-app-0.6.0.jar:/box-office.jar:ro
+    - ../../sample-app/target/sample-app-0.7.0.jar:/box-office.jar:ro
   depends_on:
     database:
       condition: service_healthy

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.coordination</groupId>
         <artifactId>coordination-tests</artifactId>
-        <version>0.6.0</version>
+        <version>0.7.0</version>
     </parent>
 
     <artifactId>coordination-compatibility</artifactId>
@@ -188,7 +188,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- Tests run the jars of a release instead of today's product: -Drecord=0.2 -->
+            <!-- Tests run the jars of the latest release instead of today's product: -Drecord=0.6 -->
             <id>record</id>
             <activation>
                 <property>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.coordination</groupId>
         <artifactId>coordination-tests</artifactId>
-        <version>0.6.0</version>
+        <version>0.7.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
@@ -102,12 +102,6 @@
         <dependency>
             <groupId>com.h2database</groupId>
             <artifactId>h2</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <!-- Release 0.1 listens with it -->
-            <groupId>org.apache.tomcat.embed</groupId>
-            <artifactId>tomcat-embed-websocket</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

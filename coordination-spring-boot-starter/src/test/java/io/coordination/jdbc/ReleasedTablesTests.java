@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.jdbc.internal.schema.TableChange;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -39,17 +37,17 @@ class ReleasedTablesTests {
         }
     }
 
+    static Path scriptsOf(String release) {
+        return Path.of("../tests/compatibility/released", release, "scripts");
+    }
+
     @ParameterizedTest
     @MethodSource("releases")
     void scriptsKeepReleasedColumnsCompatible(String release) throws Exception {
-        Map<String, Column> released;
-        try (FileSystem jar = FileSystems.newFileSystem(
-                Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"))) {
-            released = columns(Stream.concat(
-                    readScripts(jar.getPath(SCRIPTS_FOLDER)),
-                    // Only these contain the columns that a release has added to an earlier table
-                    readScripts(jar.getPath(SCRIPTS_FOLDER, "releases/h2"))));
-        }
+        Map<String, Column> released = columns(Stream.concat(
+                readScripts(scriptsOf(release)),
+                // Only these contain the columns that a release has added to an earlier table
+                readScripts(scriptsOf(release).resolve("releases/h2"))));
         Map<String, Column> current = columns(Stream.concat(
                 readScripts(Path.of("src/main/resources", SCRIPTS_FOLDER)),
                 TableChange.ALL.stream().map(change -> change.statement(change.table()))));

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.jdbc.internal.schema.TableChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,32 +54,28 @@ class ShippedScriptsTests {
 
     @ParameterizedTest
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
-    void scriptsCreateSameTablesAsReleasedJar(String release) throws IOException {
+    void scriptsCreateSameTablesAsRelease(String release) throws IOException {
         String scripts = generator.releases().stream()
                 .takeWhile(knownRelease -> knownRelease.compareTo(release) <= 0)
                 .map(knownRelease -> generator.statements(knownRelease, "h2"))
                 .collect(Collectors.joining());
-        try (FileSystem jar = releaseJar(release)) {
-            String released = files(jar.getPath(FOLDER)).stream()
-                    .map(ShippedScriptsTests::read)
-                    .collect(Collectors.joining());
+        String released = files(ReleasedTablesTests.scriptsOf(release)).stream()
+                .map(ShippedScriptsTests::read)
+                .collect(Collectors.joining());
 
-            assertThat(tables(scripts)).isEqualTo(tables(released));
-        }
+        assertThat(tables(scripts)).isEqualTo(tables(released));
     }
 
     @ParameterizedTest
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
     void releasedScriptsAreUnchanged(String release) throws IOException {
-        try (FileSystem jar = releaseJar(release)) {
-            Path folder = jar.getPath(FOLDER);
-            for (Path file : files(folder)) {
-                Path name = folder.relativize(file);
-                if (name.startsWith("releases")) {
-                    assertThat(read(CURRENT_SCRIPTS.resolve(name.toString())))
-                            .as("%s. Flyway and Liquibase have stored its checksum. Add a new script instead", name)
-                            .isEqualTo(read(file));
-                }
+        Path folder = ReleasedTablesTests.scriptsOf(release);
+        for (Path file : files(folder)) {
+            Path name = folder.relativize(file);
+            if (name.startsWith("releases")) {
+                assertThat(read(CURRENT_SCRIPTS.resolve(name)))
+                        .as("%s. Flyway and Liquibase have stored its checksum. Add a new script instead", name)
+                        .isEqualTo(read(file));
             }
         }
     }
@@ -93,11 +87,6 @@ class ShippedScriptsTests {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    private static FileSystem releaseJar(String release) throws IOException {
-        return FileSystems.newFileSystem(
-                Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"));
     }
 
     private static List<Path> files(Path folder) throws IOException {

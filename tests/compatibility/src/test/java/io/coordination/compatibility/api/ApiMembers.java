@@ -23,7 +23,7 @@ final class ApiMembers {
         this.overriddenMethods = new OverriddenMethodFinder(analyzedTask);
     }
 
-    /** Returns the types and members by names that are equal in all releases. */
+    /** Returns the types and members by their names. */
     static Map<String, Element> find(JavacTask analyzedTask, Released release) {
         ApiMembers members = new ApiMembers(analyzedTask);
         release.types()

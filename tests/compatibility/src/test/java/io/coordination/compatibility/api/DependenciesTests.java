@@ -15,8 +15,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathFactory;
 import javax.xml.xpath.XPathNodes;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 
@@ -29,9 +28,9 @@ class DependenciesTests {
     private static final String TRANSITIVE_DEPENDENCIES =
             "/project/dependencies/dependency[not(optional = 'true') and (not(scope) or scope = 'compile')]";
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("io.coordination.compatibility.api.Released#all")
-    void modulesKeepTheirTransitiveDependencies(Released release) throws Exception {
+    @Test
+    void modulesKeepTheirTransitiveDependencies() throws Exception {
+        Released release = Released.latest();
         List<String> missing = new ArrayList<>();
         for (Path jar : release.jars()) {
             String module = jar.getFileName().toString().replace(".jar", "");

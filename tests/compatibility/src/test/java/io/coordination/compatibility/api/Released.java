@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A release of the starter: its jars, and the part of the compatibility test program that covers the API added in that
- * release.
+ * A release of the starter, and the part of the compatibility test program that covers the API added in that release.
+ * Only the {@link #latest} release has jars.
  */
 record Released(String name) {
 
@@ -30,6 +30,12 @@ record Released(String name) {
         return list(FOLDER).stream()
                 .map(folder -> new Released(folder.getFileName().toString()))
                 .toList();
+    }
+
+    /** Each release has passed the tests against the one before it, so the latest has the API of them all. */
+    static Released latest() {
+        List<Released> all = all();
+        return all.get(all.size() - 1);
     }
 
     /**

@@ -9,8 +9,11 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.lang.reflect.Modifier;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javassist.ClassPool;
 import javassist.CtBehavior;
 import javassist.CtClass;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,20 +61,27 @@ class ReleasedApiTests {
         }
     }
 
-    /** Each release has passed this test against the one before it, so the latest has the API of them all. */
     @Test
     void programsOfTheLatestReleaseStillCompileAndLink() {
-        Released release = Released.all().get(Released.all().size() - 1);
-
-        assertThat(findBreaks(release.jars(), currentJars)).isEmpty();
+        assertThat(findBreaks(Released.latest().jars(), currentJars)).isEmpty();
     }
 
     @Test
-    void returnToAnEarlierReleaseIsReported() {
-        assertThat(findBreaks(new Released("0.3").jars(), new Released("0.2").jars()))
+    void removedTypeAndMethodAreReported(@TempDir Path directory) throws Exception {
+        Path released = Path.of("released", Released.latest().name(), "coordination-test.jar");
+        Path changed = Files.copy(released, directory.resolve("changed.jar"));
+        try (FileSystem jar = FileSystems.newFileSystem(changed)) {
+            Files.delete(jar.getPath("io/coordination/test/LeaseStoreContract.class"));
+            Path file = jar.getPath("io/coordination/test/VirtualTime.class");
+            CtClass type = new ClassPool(true).makeClass(new ByteArrayInputStream(Files.readAllBytes(file)));
+            type.removeMethod(type.getDeclaredMethod("advance"));
+            Files.write(file, type.toBytecode());
+        }
+
+        assertThat(findBreaks(List.of(released), List.of(changed)))
                 .contains(
-                        "io.coordination.journal.DurableOperations: CLASS_REMOVED",
-                        "io.coordination.annotation.WithLock permits()I: METHOD_REMOVED");
+                        "io.coordination.test.LeaseStoreContract: CLASS_REMOVED",
+                        "io.coordination.test.VirtualTime advance(Ljava.time.Duration;)V: METHOD_REMOVED");
     }
 
     private static Set<String> findBreaks(List<Path> older, List<Path> newer) {

@@ -3,12 +3,9 @@ package io.coordination.compatibility.api;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 import javax.tools.Diagnostic;
@@ -20,35 +17,28 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * The result of compiling the program of one release against the jars of that release.
+ * The result of compiling the program of all releases against the jars of the latest one.
  *
  * @param classes the folder of the class files
- * @param api the names of all types and members of the release's API
- * @param unused those of them that the release added and its program does not use
+ * @param unused the types and members of that release's API that the program does not use
  */
-record ReleasedCompilation(Path classes, Set<String> api, List<String> unused) {
+record ReleasedCompilation(Path classes, List<String> unused) {
 
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
-    /** Compiles each program once. They share a file manager, so that each library is opened once. */
-    static Map<Released, ReleasedCompilation> compileAll(Path folder) throws IOException {
-        Map<Released, ReleasedCompilation> compilations = new HashMap<>();
-        Set<String> earlierApi = Set.of();
+    static ReleasedCompilation compile(Path classes) throws IOException {
         try (StandardJavaFileManager files = COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            for (Released release : Released.all()) {
-                Path classes = Files.createDirectory(folder.resolve(release.name()));
-                ReleasedCompilation compilation = compile(files, classes, release, earlierApi);
-                compilations.put(release, compilation);
-                earlierApi = compilation.api();
-            }
+            return compile(files, classes, Released.latest());
         }
-        return compilations;
     }
 
-    private static ReleasedCompilation compile(
-            StandardJavaFileManager files, Path classes, Released release, Set<String> earlierApi) throws IOException {
+    private static ReleasedCompilation compile(StandardJavaFileManager files, Path classes, Released release)
+            throws IOException {
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, release.classPath());
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
+        List<Path> sources = Released.all().stream()
+                .flatMap(each -> each.programSources().stream())
+                .toList();
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
         JavacTask task = (JavacTask) COMPILER.getTask(
                 null,
@@ -56,7 +46,7 @@ record ReleasedCompilation(Path classes, Set<String> api, List<String> unused) {
                 problems,
                 List.of("-proc:none", "-parameters"),
                 null,
-                files.getJavaFileObjectsFromPaths(release.programSources()));
+                files.getJavaFileObjectsFromPaths(sources));
         var units = task.parse();
         task.analyze();
         requireNoErrors(problems, release);
@@ -64,10 +54,10 @@ record ReleasedCompilation(Path classes, Set<String> api, List<String> unused) {
         references.scan(units, null);
         Map<String, Element> api = ApiMembers.find(task, release);
         List<String> unused = api.keySet().stream()
-                .filter(name -> !earlierApi.contains(name) && !references.contains(api.get(name)))
+                .filter(name -> !references.contains(api.get(name)))
                 .toList();
         task.generate();
-        return new ReleasedCompilation(classes, Set.copyOf(api.keySet()), unused);
+        return new ReleasedCompilation(classes, unused);
     }
 
     private static void requireNoErrors(DiagnosticCollector<JavaFileObject> problems, Released release) {
@@ -76,9 +66,8 @@ record ReleasedCompilation(Path classes, Set<String> api, List<String> unused) {
                 .map(Object::toString)
                 .collect(Collectors.joining("\n"));
         if (!errors.isEmpty()) {
-            throw new AssertionError(
-                    "The program for " + release + " does not compile against the jars of that release."
-                            + " It must use only the API of that release; test newer features elsewhere.\n" + errors);
+            throw new AssertionError("The program does not compile against the jars of " + release + "."
+                    + " It must use only the API of that release; test newer features elsewhere.\n" + errors);
         }
     }
 }

@@ -11,12 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,7 +29,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * The tests in the package {@code program} form a program that uses the whole public API of each release. This class
- * compiles them against the jars of that release and runs them against the current build, like an application that is
+ * compiles them against the jars of the latest release and runs them against the current build, like an application that is
  * upgraded without being recompiled.
  */
 @Tag("system")
@@ -38,17 +38,16 @@ class ReleasedProgramTests {
     private static final String PROGRAM_PACKAGE_PREFIX = ReleasedProgramTests.class.getPackageName() + ".program.";
     private static final String DEFAULTS_PROPERTY = "coordination.defaults";
 
-    private static Map<Released, ReleasedCompilation> compilations;
+    private static ReleasedCompilation compilation;
 
     @BeforeAll
     static void compile(@TempDir Path folder) throws IOException {
-        compilations = ReleasedCompilation.compileAll(folder);
+        compilation = ReleasedCompilation.compile(folder);
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("io.coordination.compatibility.api.Released#all")
-    void programUsesTheWholePublicApi(Released release) {
-        ReleasedCompilation compilation = compilations.get(release);
+    @Test
+    void programUsesTheWholePublicApi() {
+        Released release = Released.latest();
         assertThat(compilation.unused())
                 .withFailMessage(() -> "The program does not use these members of " + release + ":\n"
                         + String.join("\n", compilation.unused()) + "\nUse them in a suitable test in the package "
@@ -65,7 +64,7 @@ class ReleasedProgramTests {
     @ParameterizedTest(name = "{0} with the defaults {1}")
     @MethodSource("releasesWithDefaults")
     void programRunsWithoutRecompilation(Released release, String defaults) throws Exception {
-        Path classes = compilations.get(release).classes();
+        Path classes = compilation.classes();
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         Thread thread = Thread.currentThread();
         ClassLoader originalLoader = thread.getContextClassLoader();
@@ -84,7 +83,7 @@ class ReleasedProgramTests {
         assertThat(summary.getSummary().getFailures())
                 .withFailMessage(() -> summary.getSummary().getFailures().stream()
                         .map(failure -> failure.getTestIdentifier().getDisplayName()
-                                + " fails when it is compiled against " + release
+                                + " fails when it is compiled against " + Released.latest()
                                 + " and run against the current build, so applications would fail too."
                                 + " Restore the API that it needs.\n"
                                 + Throwables.getStackTrace(failure.getException()))

@@ -13,29 +13,23 @@ import java.util.Enumeration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The current or a released build of the starter, together with the samples in this package.
- *
- * @param application the application name for tables that have an application column; empty if the release does not
- *     have that column
- */
-record Build(String name, ClassLoader classLoader, String application) {
+/** The current build of the starter or its latest release, together with the samples in this package. */
+record Build(String name, ClassLoader classLoader) {
 
     static final String APPLICATION = "box-office";
 
-    static final Build CURRENT = new Build("current build", Build.class.getClassLoader(), APPLICATION);
+    static final Build CURRENT = new Build("current build", Build.class.getClassLoader());
 
-    /** Returns a build that uses the jars of a release. All other libraries come from this module. */
-    static Build released(String release, String application) {
+    /** The only release that may run beside the current build. All other libraries come from this module. */
+    static final Build RELEASED = released(Format.latest().release());
+
+    private static Build released(String release) {
         Path jars = Path.of("released", release);
-        return new Build(
-                release,
-                new ReleasedClasses(new URL[] {
-                    toUrl(jars.resolve("coordination-core.jar")),
-                    toUrl(jars.resolve("coordination-spring-boot-starter.jar")),
-                    Sample.class.getProtectionDomain().getCodeSource().getLocation()
-                }),
-                application);
+        return new Build(release, new ReleasedClasses(new URL[] {
+            toUrl(jars.resolve("coordination-core.jar")),
+            toUrl(jars.resolve("coordination-spring-boot-starter.jar")),
+            Sample.class.getProtectionDomain().getCodeSource().getLocation()
+        }));
     }
 
     private static URL toUrl(Path jar) {
@@ -55,7 +49,7 @@ record Build(String name, ClassLoader classLoader, String application) {
     }
 
     private void run(String step, Sample sample, Store store) throws Exception {
-        Object unused = call(Sample.class, step, sample.name(), store.connections(), application);
+        Object unused = call(Sample.class, step, sample.name(), store.connections(), APPLICATION);
     }
 
     /** Calls a static method on this build's version of a class. The method name must be unique in the class. */

@@ -6,27 +6,20 @@ import java.util.List;
 /**
  * A version of the format in which the starter stores its data.
  *
- * @param writer the first release that writes this format
+ * @param release the first release that writes this format
  */
-record Format(int version, Build writer) {
+record Format(int version, String release) {
 
-    static final Format FIRST = new Format(1, Build.released("0.1", ""));
-    static final Format SECOND = new Format(2, Build.released("0.2", Build.APPLICATION));
-    static final Format THIRD = new Format(3, Build.released("0.3", Build.APPLICATION));
-    static final Format FOURTH = new Format(4, Build.released("0.4", Build.APPLICATION));
-    static final Format FIFTH = new Format(5, Build.released("0.5", Build.APPLICATION));
+    static final List<Format> ALL = List.of(
+            new Format(1, "0.1"),
+            new Format(2, "0.2"),
+            new Format(3, "0.3"),
+            new Format(4, "0.4"),
+            new Format(5, "0.5"),
+            new Format(6, "0.6"));
 
-    static List<Format> all() {
-        return List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH);
-    }
-
-    /** Returns the format of the only release that may run beside the current build. */
     static Format latest() {
-        return all().get(all().size() - 1);
-    }
-
-    static List<Format> earlier() {
-        return all().subList(0, all().size() - 1);
+        return ALL.get(ALL.size() - 1);
     }
 
     Path sample(StoreKind store) {

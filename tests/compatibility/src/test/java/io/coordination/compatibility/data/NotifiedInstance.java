@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 
 /**
  * An instance of any {@link Build} on PostgreSQL, which requests one lock with a fixed {@link Ticket} (its position in
- * the queue). It never polls, and uses only the API of release 0.1.
+ * the queue). It never polls.
  */
 final class NotifiedInstance implements AutoCloseable {
 

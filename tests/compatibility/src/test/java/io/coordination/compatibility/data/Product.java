@@ -18,29 +18,22 @@ import java.time.Duration;
 import javax.sql.DataSource;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/**
- * Creates the starter's components on the connections that {@link Store#connections()} provides. Without an application
- * name, it uses only the constructors of release 0.1.
- */
+/** Creates the starter's components on the connections that {@link Store#connections()} provides. */
 record Product(Object connections, String application) {
 
     static final ProcessId BOX_A = new ProcessId("box-a", 1_783_000_000_000L);
     static final ProcessId BOX_B = new ProcessId("Kasse Süd", 1_783_000_100_000L);
 
     String prefix() {
-        return "coordination:" + (application.isEmpty() ? Build.APPLICATION : application);
+        return "coordination:" + application;
     }
 
     LockTable lockTable() {
-        return application.isEmpty()
-                ? new LockTable(LockTable.DEFAULT_NAME)
-                : new LockTable(LockTable.DEFAULT_NAME, application);
+        return new LockTable(LockTable.DEFAULT_NAME, application);
     }
 
     JdbcFencingGuard guard() {
-        return application.isEmpty()
-                ? new JdbcFencingGuard(database())
-                : new JdbcFencingGuard(database(), new FenceTable(FenceTable.DEFAULT_NAME, application));
+        return new JdbcFencingGuard(database(), new FenceTable(FenceTable.DEFAULT_NAME, application));
     }
 
     BlockingLeaseStore leases() throws SQLException {
@@ -62,9 +55,7 @@ record Product(Object connections, String application) {
         if (connections instanceof RedisConnectionFactory redis) {
             return new RedisStateStore(redis, prefix());
         }
-        return application.isEmpty()
-                ? new JdbcStateStore(database())
-                : new JdbcStateStore(database(), new StateTable(StateTable.DEFAULT_NAME, application));
+        return new JdbcStateStore(database(), new StateTable(StateTable.DEFAULT_NAME, application));
     }
 
     DataSource database() {

@@ -16,33 +16,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/**
- * Runs the same job in an application on a release and in an application on the current build, as during a rolling
- * update. That must not skip a release, so the tests of earlier releases are tagged {@code soak}.
- */
+/** Runs the same job on the latest release and on the current build, as during a rolling update. */
 @Tag("system")
 class ReleasedJobsTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    /** Release 0.2 records no ticks, so only the lock keeps its runs apart from the others. */
-    private final Build released = Format.SECOND.writer();
 
     private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
     private final AtomicInteger activeRuns = new AtomicInteger();
@@ -53,40 +41,11 @@ class ReleasedJobsTests {
         applications.forEach(ConfigurableApplicationContext::close);
     }
 
-    @Tag("soak")
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "REDIS"})
-    void releasedAndCurrentInstancesNeverOverlap(StoreKind kind) throws Exception {
-        Store store = kind.create();
-        store.createTables(released);
-        store.createTables(Build.CURRENT);
-
-        ScheduledJobs jobs = assertRunsAlternate(store);
-
-        assertThat(jobs.warning()).isEmpty();
-    }
-
-    @Test
-    @Tag("soak")
-    void jobKeepsRunningWithOnlyReleasedTables() throws Exception {
-        Store store = StoreKind.POSTGRESQL.create();
-        store.createTables(released);
-
-        ScheduledJobs jobs = assertRunsAlternate(store);
-
-        assertThat(jobs.warning()).get().asString().contains("R__coordination_tables.sql");
-    }
-
-    static Stream<Arguments> releasesWithTicks() {
-        return Stream.of(
-                Arguments.of(Format.latest().writer(), "v2", "v2", StoreKind.POSTGRESQL),
-                Arguments.of(Format.latest().writer(), "v1", "v2", StoreKind.REDIS));
-    }
-
-    @ParameterizedTest(name = "{0} with {1} beside the current build with {2} in {3}")
-    @MethodSource("releasesWithTicks")
-    void releasedAndCurrentInstancesShareTheirTicks(
-            Build release, String releasedDefaults, String currentDefaults, StoreKind kind) throws Exception {
+    @ParameterizedTest(name = "the release with {0} beside the current build with {1} in {2}")
+    @CsvSource({"v2, v2, POSTGRESQL", "v1, v2, REDIS"})
+    void releasedAndCurrentInstancesShareTheirTicks(String releasedDefaults, String currentDefaults, StoreKind kind)
+            throws Exception {
+        Build release = Build.RELEASED;
         Store store = kind.create();
         store.createTables(release);
         Job releasedJob = new Job();
@@ -115,26 +74,8 @@ class ReleasedJobsTests {
     }
 
     @Test
-    @Tag("soak")
-    void releasedInstanceCannotEraseOrSilentlyIgnorePause() throws Exception {
-        Store store = StoreKind.POSTGRESQL.create();
-        store.createTables(Format.THIRD.writer());
-        Job releasedJob = new Job();
-        start(Format.THIRD.writer(), store, releasedJob, "v1");
-        ScheduledJobs jobs = start(Build.CURRENT, store, new Job(), "v1").getBean(ScheduledJobs.class);
-
-        jobs.pause("invoices", "alice");
-        int runs = releasedJob.runs.get();
-        await(() -> releasedJob.runs.get() >= runs + 3);
-
-        assertThat(jobs.statuses().get(0).pause())
-                .extracting(Pause::by, Pause::isIgnored)
-                .containsExactly("alice", true);
-    }
-
-    @Test
     void releasedInstanceObeysAndEndsPause() throws Exception {
-        Build release = Format.latest().writer();
+        Build release = Build.RELEASED;
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(release);
         Job job = new Job();
@@ -173,51 +114,13 @@ class ReleasedJobsTests {
         });
     }
 
-    /**
-     * Verifies that the released and the current instance never run the job concurrently, and returns the
-     * {@link ScheduledJobs} bean of the current instance.
-     */
-    private ScheduledJobs assertRunsAlternate(Store store) throws Exception {
-        Job releasedJob = new Job();
-        Job currentJob = new Job();
-        start(released, store, releasedJob, "v1");
-        ScheduledJobs jobs = start(Build.CURRENT, store, currentJob, "v1").getBean(ScheduledJobs.class);
-
-        assertWaitsFor(releasedJob, currentJob);
-        assertWaitsFor(currentJob, releasedJob);
-        assertWaitsFor(releasedJob, currentJob);
-
-        assertThat(jobs.histories().get("invoices")).anyMatch(run -> run.outcome() == JobRun.Outcome.SUCCEEDED);
-        return jobs;
-    }
-
-    /** Blocks a run of {@code holder} until the scheduler of {@code other} has called the job three times. */
-    private void assertWaitsFor(Job holder, Job other) {
-        CountDownLatch releaseLatch = new CountDownLatch(1);
-        holder.nextRunLatch.set(releaseLatch);
-        try {
-            await(() -> holder.nextRunLatch.get() == null);
-            int calls = other.calls.get();
-            await(() -> other.calls.get() >= calls + 3);
-            assertThat(overlaps).as("runs that started during another run").hasValue(0);
-        } finally {
-            releaseLatch.countDown();
-        }
-    }
-
     private static void await(Callable<Boolean> condition) {
         Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
     private ConfigurableApplicationContext start(Build build, Store store, Job job, String defaults) throws Exception {
         ConfigurableApplicationContext application = (ConfigurableApplicationContext) build.call(
-                ScheduledInstance.class,
-                "start",
-                "box-" + applications.size(),
-                store.connections(),
-                job,
-                job.calls,
-                defaults);
+                ScheduledInstance.class, "start", "box-" + applications.size(), store.connections(), job, defaults);
         applications.push(Objects.requireNonNull(application));
         return application;
     }
@@ -226,8 +129,6 @@ class ReleasedJobsTests {
     private final class Job implements Runnable {
 
         final AtomicInteger runs = new AtomicInteger();
-        final AtomicInteger calls = new AtomicInteger();
-        final AtomicReference<@Nullable CountDownLatch> nextRunLatch = new AtomicReference<>();
 
         @Override
         public void run() {
@@ -235,16 +136,7 @@ class ReleasedJobsTests {
             if (activeRuns.incrementAndGet() > 1) {
                 overlaps.incrementAndGet();
             }
-            try {
-                CountDownLatch releaseLatch = nextRunLatch.getAndSet(null);
-                if (releaseLatch != null) {
-                    releaseLatch.await();
-                }
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-            } finally {
-                activeRuns.decrementAndGet();
-            }
+            activeRuns.decrementAndGet();
         }
     }
 }

@@ -10,53 +10,34 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Verifies that each release can read the data that the current version stores, because both run during a rolling
+ * Verifies that the latest release can read the data that the current version stores, because both run during a rolling
  * update.
  */
 @Tag("system")
 class ReleasedReadersTests {
 
     /** The first test that needs a store creates it, so that a missing server skips only its own tests. */
-    private static final Map<Map.Entry<Format, StoreKind>, Store> STORES = new HashMap<>();
+    private static final Map<StoreKind, Store> STORES = new HashMap<>();
 
-    static List<Arguments> latestRelease() {
-        return cases(List.of(Format.latest()));
-    }
-
-    static List<Arguments> earlierReleases() {
-        return cases(Format.earlier());
-    }
-
-    private static List<Arguments> cases(List<Format> formats) {
+    static List<Arguments> cases() {
         List<Arguments> cases = new ArrayList<>();
-        for (Format format : formats) {
-            for (StoreKind kind : StoreKind.values()) {
-                for (Sample sample : Sample.of(kind, format)) {
-                    cases.add(Arguments.of(sample, kind, format.writer(), format));
-                }
+        for (StoreKind kind : StoreKind.values()) {
+            for (Sample sample : Sample.of(kind, Format.latest())) {
+                cases.add(Arguments.of(sample, kind, Build.RELEASED));
             }
         }
         return cases;
     }
 
-    /** A rolling update must not skip a release, so earlier releases are checked only on request. */
-    @Tag("soak")
     @ParameterizedTest(name = "{0} in {1} is readable by {2}")
-    @MethodSource("earlierReleases")
-    void currentDataIsReadableByEarlierReleases(Sample sample, StoreKind kind, Build release, Format format)
-            throws Exception {
-        currentDataIsReadable(sample, kind, release, format);
-    }
-
-    @ParameterizedTest(name = "{0} in {1} is readable by {2}")
-    @MethodSource("latestRelease")
-    void currentDataIsReadable(Sample sample, StoreKind kind, Build release, Format format) throws Exception {
-        Store store = STORES.get(Map.entry(format, kind));
+    @MethodSource("cases")
+    void currentDataIsReadable(Sample sample, StoreKind kind, Build release) throws Exception {
+        Store store = STORES.get(kind);
         if (store == null) {
             store = kind.create();
-            store.createTables(format.writer());
+            store.createTables(release);
             store.createTables(Build.CURRENT);
-            STORES.put(Map.entry(format, kind), store);
+            STORES.put(kind, store);
         }
         try {
             Build.CURRENT.write(sample, store);
@@ -65,7 +46,7 @@ class ReleasedReadersTests {
             throw new AssertionError(
                     sample + " that the current build wrote in " + kind + " cannot be read by " + release + ": "
                             + failure.getMessage()
-                            + "\nReleased versions must be able to read current data during a rolling update. Keep"
+                            + "\nThe latest release must be able to read current data during a rolling update. Keep"
                             + " the column, key or file as it is, and only add to it.",
                     failure);
         }

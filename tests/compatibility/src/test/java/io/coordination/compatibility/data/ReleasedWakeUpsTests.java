@@ -10,57 +10,43 @@ import java.lang.reflect.Constructor;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/**
- * Tests wake-ups between the current version and released versions on PostgreSQL. The current version encrypts its
- * wake-ups, which releases 0.1 and 0.2 cannot read. An instance of release 0.1 that misses a wake-up waits until the lease
- * expires.
- */
+/** Tests the encrypted wake-ups between the current version and the latest release on PostgreSQL. */
 @Tag("system")
-@ParameterizedClass
-@MethodSource("io.coordination.compatibility.data.Format#all")
 class ReleasedWakeUpsTests {
 
-    private static final Map<Format, DataSource> DATABASES = new HashMap<>();
+    private static DataSource database;
 
-    private final Build released;
-    private final boolean releaseHasQueue;
-    private final DataSource database;
+    private final Build released = Build.RELEASED;
     private final List<AutoCloseable> instances = new ArrayList<>();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.lock");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
-    ReleasedWakeUpsTests(Format format) throws Exception {
-        released = format.writer();
-        releaseHasQueue = format.version() >= 3;
-        database = databaseOf(format);
+    @BeforeAll
+    static void createTables() throws Exception {
+        Store store = StoreKind.POSTGRESQL.create();
+        store.createTables(Build.RELEASED);
+        database = (DataSource) store.connections();
+    }
+
+    @BeforeEach
+    void clearLocksAndWatchLog() {
         new JdbcTemplate(database).update("delete from coordination_lock");
         log.start();
         logger.addAppender(log);
-    }
-
-    private static DataSource databaseOf(Format format) throws Exception {
-        if (!DATABASES.containsKey(format)) {
-            Store store = StoreKind.POSTGRESQL.create();
-            store.createTables(format.writer());
-            DATABASES.put(format, (DataSource) store.connections());
-        }
-        return DATABASES.get(format);
     }
 
     @AfterEach
@@ -91,8 +77,7 @@ class ReleasedWakeUpsTests {
 
         holder.release();
         assertThat(first.wasWoken()).isTrue();
-        // Releases 0.1 and 0.2 do not store their waiters in the queue, so a release wakes all of them
-        assertThat(second.wasWoken()).isEqualTo(!releaseHasQueue);
+        assertThat(second.wasWoken()).isFalse();
         assertThat(first.acquire()).isTrue();
         assertThat(second.acquire()).isFalse();
 
@@ -111,17 +96,15 @@ class ReleasedWakeUpsTests {
     }
 
     @Test
-    void idleReleasedInstanceDoesNotDisableEncryption() throws Exception {
-        Instance idle = start(released);
+    void wakeUpsOfBothVersionsAreEncrypted() throws Exception {
         Instance holder = start(Build.CURRENT);
-        Instance waiter = start(Build.CURRENT);
+        Instance waiter = start(released);
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("listen coordination_lock");
 
             assertWakeEachOther(holder, waiter);
 
-            assertThat(idle.wasWoken()).isFalse();
             // The response to a statement delivers all earlier notifications
             statement.execute("select 1");
             assertThat(Stream.of(connection.unwrap(PGConnection.class).getNotifications())
@@ -159,7 +142,7 @@ class ReleasedWakeUpsTests {
                 .getDeclaredConstructor(DataSource.class, String.class, long.class);
         constructor.setAccessible(true);
         AutoCloseable instance =
-                (AutoCloseable) constructor.newInstance(database, released.application(), instances.size() + 1L);
+                (AutoCloseable) constructor.newInstance(database, Build.APPLICATION, instances.size() + 1L);
         instances.add(instance);
         return new Instance(instance);
     }

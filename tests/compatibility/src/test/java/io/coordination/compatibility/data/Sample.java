@@ -25,7 +25,7 @@ enum Sample {
     FENCE("A token of the guard", FenceSample::recordHighestTokens, FenceSample::assertKept, DataSource.class),
     INBOX("A handled message", InboxSample::handle, InboxSample::assertKept, DataSource.class),
     NODE("The persistent data of an instance", NodeSample::store, NodeSample::assertKept, Path.class),
-    // Use lambdas, because a method reference would load types that release 0.1 does not have
+    // Use lambdas, because a method reference would load types that the released build may not have
     REGISTRATION(
             "The registration of an instance",
             2,
@@ -216,10 +216,16 @@ enum Sample {
             5,
             product -> PayloadClassesSample.leaveBehind(product),
             product -> PayloadClassesSample.assertRouted(product),
+            DataSource.class),
+    RESPONSES(
+            "A journal with responses",
+            6,
+            product -> ResponsesSample.leaveBehind(product),
+            product -> ResponsesSample.assertRepeated(product),
             DataSource.class);
 
+    final int firstFormat;
     private final String description;
-    private final int firstFormat;
     private final Step write;
     private final Step check;
     private final List<Class<?>> stores;

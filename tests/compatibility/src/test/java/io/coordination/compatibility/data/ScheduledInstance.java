@@ -1,19 +1,16 @@
 package io.coordination.compatibility.data;
 
 import io.coordination.annotation.SchedulerLock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** An application with one job, which runs on any {@link Build}. It uses only the API of release 0.2. */
+/** An application with one job, which runs on any {@link Build}. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class ScheduledInstance {
@@ -30,26 +27,16 @@ class ScheduledInstance {
      * Starts the application.
      *
      * @param connections the result of {@link Store#connections()}
-     * @param calls counts the calls that the scheduler has completed, whether or not the job ran
-     * @param defaults the value of {@code coordination.defaults}; v1 for a release that lacks this property
+     * @param defaults the value of {@code coordination.defaults}
      */
-    static ConfigurableApplicationContext start(
-            String node, Object connections, Runnable work, AtomicInteger calls, String defaults) {
-        TaskDecorator counting = call -> () -> {
-            call.run();
-            calls.incrementAndGet();
-        };
-        List<String> arguments = new ArrayList<>(List.of(
-                "--spring.application.name=" + Build.APPLICATION,
-                "--coordination.node-id=" + node,
-                "--coordination.store=" + (connections instanceof DataSource ? "jdbc" : "redis")));
-        if (!defaults.equals("v1")) {
-            arguments.add("--coordination.defaults=" + defaults);
-        }
+    static ConfigurableApplicationContext start(String node, Object connections, Runnable work, String defaults) {
         return Application.start(
                 List.of(ScheduledInstance.class),
-                Map.of("connections", connections, "work", work, "counting", counting),
-                arguments.toArray(String[]::new));
+                Map.of("connections", connections, "work", work),
+                "--spring.application.name=" + Build.APPLICATION,
+                "--coordination.defaults=" + defaults,
+                "--coordination.node-id=" + node,
+                "--coordination.store=" + (connections instanceof DataSource ? "jdbc" : "redis"));
     }
 
     @Scheduled(fixedRate = PERIOD_MILLIS)

@@ -19,11 +19,11 @@ class StoredDataTests {
 
     static List<Arguments> cases() {
         List<Arguments> cases = new ArrayList<>();
-        for (Format format : Format.all()) {
+        for (Format format : Format.ALL) {
             for (StoreKind kind : StoreKind.values()) {
                 for (Sample sample : Sample.of(kind, format)) {
                     if (!Databases.areReduced() || !isSlowVariant(sample, kind)) {
-                        cases.add(Arguments.of(sample, format.writer(), kind, format));
+                        cases.add(Arguments.of(sample, format.release(), kind, format));
                     }
                 }
             }
@@ -33,13 +33,12 @@ class StoredDataTests {
 
     /** Most samples after format 3 start applications. */
     private static boolean isSlowVariant(Sample sample, StoreKind kind) {
-        return (kind == StoreKind.H2 || kind == StoreKind.MARIADB)
-                && !Sample.of(kind, Format.THIRD).contains(sample);
+        return (kind == StoreKind.H2 || kind == StoreKind.MARIADB) && sample.firstFormat > 3;
     }
 
     @ParameterizedTest(name = "{0} that {1} wrote in {2} is readable")
     @MethodSource("cases")
-    void releasedDataIsReadable(Sample sample, Build release, StoreKind kind, Format format) throws Exception {
+    void releasedDataIsReadable(Sample sample, String release, StoreKind kind, Format format) throws Exception {
         Store store = STORES.get(Map.entry(format, kind));
         if (store == null) {
             store = kind.create();

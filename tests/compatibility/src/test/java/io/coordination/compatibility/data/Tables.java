@@ -1,12 +1,5 @@
 package io.coordination.compatibility.data;
 
-import io.coordination.jdbc.FenceTable;
-import io.coordination.jdbc.InboxTable;
-import io.coordination.jdbc.LockTable;
-import io.coordination.jdbc.MailboxTable;
-import io.coordination.jdbc.OutboxTable;
-import io.coordination.jdbc.StateTable;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -28,15 +22,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * @param escapedCharacters the characters that are escaped by doubling in a string literal
  */
 record Tables(DataSource connections, String escapedCharacters) implements Store {
-
-    /** Releases 0.1 and 0.2 have only these scripts, and none with all tables. */
-    private static final List<String> FEATURE_SCRIPTS = List.of(
-            LockTable.SCRIPT,
-            StateTable.SCRIPT,
-            FenceTable.SCRIPT,
-            InboxTable.SCRIPT,
-            OutboxTable.SCRIPT,
-            MailboxTable.SCRIPT);
 
     private static final Pattern CREATE_TABLE_PATTERN = Pattern.compile("create table if not exists (\\w+)");
     private static final String STATEMENT_END = ";\n";
@@ -75,18 +60,7 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
 
     private String readScripts(Build build) throws Exception {
         String allTables = "io/coordination/jdbc/" + vendorOf(connections) + "/R__coordination_tables.sql";
-        List<String> scripts =
-                build.classLoader().getResource(allTables) == null ? FEATURE_SCRIPTS : List.of(allTables);
-        StringBuilder sql = new StringBuilder();
-        for (String script : scripts) {
-            try (InputStream in = build.classLoader().getResourceAsStream(script)) {
-                // Earlier releases have fewer tables
-                if (in != null) {
-                    sql.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-                }
-            }
-        }
-        return sql.toString();
+        return new ClassPathResource(allTables, build.classLoader()).getContentAsString(StandardCharsets.UTF_8);
     }
 
     /** Uses one connection, because the scripts keep variables in their session. */

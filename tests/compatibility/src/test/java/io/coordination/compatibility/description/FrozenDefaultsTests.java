@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Properties;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
@@ -16,10 +16,7 @@ class FrozenDefaultsTests {
 
     @Test
     void tableOfV2HasExactlyItsReleasedRows() throws IOException {
-        Properties released = new Properties();
-        try (ZipFile jar = new ZipFile("released/0.4/coordination-spring-boot-starter.jar")) {
-            released.load(jar.getInputStream(jar.getEntry("io/coordination/spring/internal/" + TABLE)));
-        }
+        Properties released = PropertiesLoaderUtils.loadProperties(new FileSystemResource("released/0.4/" + TABLE));
         // Its package is internal, and may change
         var tables = new PathMatchingResourcePatternResolver().getResources("classpath*:io/coordination/**/" + TABLE);
 

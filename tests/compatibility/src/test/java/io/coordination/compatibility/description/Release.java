@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link Fact facts} that applications can rely on as of a release. They are stored as a file of sorted lines next
- * to its jars.
+ * The {@link Fact facts} that applications can rely on as of a release. They are stored as a file of sorted lines in its
+ * folder.
  */
 record Release(String name, List<Fact> facts) {
 

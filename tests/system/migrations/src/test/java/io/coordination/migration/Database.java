@@ -4,6 +4,8 @@ import io.coordination.spring.autoconfigure.AutomaticTables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,11 +17,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -38,19 +40,15 @@ record Database(Server server, String url) {
         });
     }
 
-    /** Creates a database with the tables that a released jar creates. */
+    /** Creates a database with the tables that a release creates. */
     static Database ofRelease(String release, Server server) throws IOException {
         ResourceDatabasePopulator scripts = new ResourceDatabasePopulator();
         // Keep the comments, as that release does, because MySQL and MariaDB execute them
         scripts.setBlockCommentStartDelimiter("/*-");
-        try (ZipFile jar =
-                new ZipFile("../../compatibility/released/" + release + "/coordination-spring-boot-starter.jar")) {
-            for (ZipEntry script : jar.stream()
-                    .filter(file -> file.getName().matches("io/coordination/jdbc/\\w+\\.sql"))
-                    .toList()) {
-                scripts.addScript(
-                        new ByteArrayResource(jar.getInputStream(script).readAllBytes()));
-            }
+        try (Stream<Path> files = Files.list(Path.of("../../compatibility/released", release, "scripts"))) {
+            files.filter(Files::isRegularFile)
+                    .sorted()
+                    .forEach(file -> scripts.addScript(new FileSystemResource(file)));
         }
         Database database = server.createEmptyDatabase();
         scripts.execute(database.dataSource());

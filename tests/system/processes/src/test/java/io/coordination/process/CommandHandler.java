@@ -61,7 +61,6 @@ final class CommandHandler {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Describes the link types. Not supported by release 0.1. */
     private String describeLinkTypes() {
         return channel.members().stream()
                 .filter(member -> member.linked() != null)

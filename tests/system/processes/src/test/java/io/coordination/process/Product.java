@@ -38,16 +38,6 @@ record Product(String name, String classPath, String scripts, List<String> argum
                 List.of("--process.product=" + jars.getFileName()));
     }
 
-    /** Whether this version has durable operations, the log of durable topics, and jobs that share their ticks. */
-    boolean hasDurableWork() {
-        return !List.of("0.1", "0.2").contains(name);
-    }
-
-    /** Whether this version has the defaults v2, fenced transactions, timers and coordinated caches. */
-    boolean isAtLeast04() {
-        return hasDurableWork() && !name.equals("0.3");
-    }
-
     void createTables(String url) {
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator();
         // MariaDB executes some statements that look like comments

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,14 +74,10 @@ final class RollingUpdate {
 
     private final HandledMessages handledMessages;
     private final MessageLossChecker lossChecker;
+    private final DurableWork durableWork;
+    private final ShopWork shopWork;
 
-    /** Null if the release is too old for {@link DurableLoad}. */
-    private final @Nullable DurableWork durableWork;
-
-    /** Null if the release is too old for {@link ShopLoad}. */
-    private final @Nullable ShopWork shopWork;
-
-    private RollingUpdate(Cluster cluster, Product released, @Nullable LinkType linkType, PrintStream out) {
+    private RollingUpdate(Cluster cluster, @Nullable LinkType linkType, PrintStream out) {
         this.out = out;
         this.cluster = cluster;
         this.linkType = linkType;
@@ -89,8 +86,8 @@ final class RollingUpdate {
         awaitDiscoveredLinks();
         this.handledMessages = new HandledMessages(cluster);
         this.lossChecker = new MessageLossChecker(cluster);
-        this.durableWork = released.hasDurableWork() ? new DurableWork(cluster) : null;
-        this.shopWork = released.isAtLeast04() ? new ShopWork(cluster) : null;
+        this.durableWork = new DurableWork(cluster);
+        this.shopWork = new ShopWork(cluster);
     }
 
     public static void main(String[] arguments) {
@@ -102,7 +99,7 @@ final class RollingUpdate {
                 options.stream().filter(argument -> !argument.startsWith("--")).toList();
         List<Store> stores = select(Store.values(), names);
         List<LinkType> linkTypes = select(LinkType.values(), names);
-        Defaults defaults = released.isAtLeast04() && !names.contains(name(Defaults.V1)) ? Defaults.V2 : Defaults.V1;
+        Defaults defaults = names.contains(name(Defaults.V1)) ? Defaults.V1 : Defaults.V2;
         List<String> validNames = Stream.of(List.of(Store.values()), List.of(LinkType.values()), List.of(Defaults.V1))
                 .<Enum<?>>flatMap(List::stream)
                 .map(RollingUpdate::name)
@@ -118,8 +115,8 @@ final class RollingUpdate {
         Jvm.prepareArchive();
         boolean passed = true;
         for (Store store : stores) {
-            // Instances on a database or Redis discover each other, unless their release does not support that
-            if (store == Store.PEERS || released.name().equals("0.1")) {
+            // Instances on a database or Redis discover each other
+            if (store == Store.PEERS) {
                 passed &= runAndCheck(released, current, defaults, store, null, out);
             } else {
                 for (LinkType linkType : linkTypes) {
@@ -151,7 +148,7 @@ final class RollingUpdate {
         String name = released.name() + "-" + name(defaults) + "-" + name(store)
                 + (linkType == null ? "" : "-" + name(linkType));
         try (Cluster cluster = start("update-" + name, store, linkType, released, defaults)) {
-            RollingUpdate update = new RollingUpdate(cluster, released, linkType, out);
+            RollingUpdate update = new RollingUpdate(cluster, linkType, out);
             boolean passed = true;
             for (Product next : List.of(current, released)) {
                 passed &= update.runAndCheck(name + " to " + next.name(), next);
@@ -167,20 +164,15 @@ final class RollingUpdate {
             String name, Store store, @Nullable LinkType linkType, Product released, Defaults defaults) {
         List<String> arguments = new ArrayList<>(
                 List.of("--spring.application.name=update", "--coordination.jdbc.initialize-schema=always"));
-        String sources = InboxListener.class.getName() + "," + StateLoad.class.getName();
-        if (released.hasDurableWork()) {
-            sources += "," + DurableLoad.class.getName();
-            arguments.addAll(DurableLoad.ARGUMENTS);
+        arguments.addAll(DurableLoad.ARGUMENTS);
+        arguments.addAll(ShopLoad.ARGUMENTS);
+        if (defaults == Defaults.V1) {
+            arguments.add(ShopLoad.FENCING_ARGUMENT);
         }
-        if (released.isAtLeast04()) {
-            sources += "," + ShopLoad.class.getName();
-            arguments.addAll(ShopLoad.ARGUMENTS);
-            if (defaults == Defaults.V1) {
-                arguments.add(ShopLoad.FENCING_ARGUMENT);
-            }
-        }
-        arguments.add("--spring.profiles.active=" + name(defaults));
-        arguments.add("--spring.main.sources=" + sources);
+        arguments.add("--coordination.defaults=" + name(defaults));
+        arguments.add(Stream.of(InboxListener.class, StateLoad.class, DurableLoad.class, ShopLoad.class)
+                .map(Class::getName)
+                .collect(Collectors.joining(",", "--spring.main.sources=", "")));
         if (linkType == null) {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
         }
@@ -212,12 +204,8 @@ final class RollingUpdate {
             handledMessages.check();
             details += "; " + history.published(startedAt, Long.MAX_VALUE).size() + " messages published, "
                     + (history.count(Kind.PUBLISH_REFUSED) - refusedBefore) + " refused";
-            if (durableWork != null) {
-                details += "; " + durableWork.check(next);
-            }
-            if (shopWork != null) {
-                details += "; " + shopWork.check(next);
-            }
+            details += "; " + durableWork.check(next);
+            details += "; " + shopWork.check(next);
         } catch (IllegalStateException failure) {
             cluster.checkHistory();
             history.addViolation(String.valueOf(failure.getMessage()));
@@ -234,9 +222,7 @@ final class RollingUpdate {
 
     private List<Pause> replace(String replaced, Product next) {
         ChildProcess stopping = cluster.child(replaced);
-        if (durableWork != null) {
-            durableWork.awaitWorkInProgress(replaced);
-        }
+        durableWork.awaitWorkInProgress(replaced);
         if (linkType != null) {
             lossChecker.awaitAll(replaced);
         }
@@ -266,10 +252,8 @@ final class RollingUpdate {
             lossChecker.checkStopped(stopping);
         }
         awaitDiscoveredLinks();
-        if (shopWork != null) {
-            // With each mix of versions, because the next restart may clear the caches
-            shopWork.awaitProgress();
-        }
+        // With each mix of versions, because the next restart may clear the caches
+        shopWork.awaitProgress();
         return pauses;
     }
 

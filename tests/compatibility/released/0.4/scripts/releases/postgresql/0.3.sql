@@ -1,0 +1,113 @@
+-- Creates the tables that release 0.3 of Coordination added, unless they exist.
+
+create table if not exists coordination_outbox_log (
+    id varchar(64) not null primary key,
+    topic_id varchar(32) not null,
+    log_position bigint not null,
+    committed_at bigint not null,
+    sender varchar(192) not null,
+    message_number bigint not null,
+    listener varchar(128),
+    node varchar(128),
+    payload text not null,
+    unique (topic_id, log_position, committed_at, message_number, id)
+);
+
+create table if not exists coordination_outbox_cursor (
+    id varchar(32) not null primary key,
+    scope_id varchar(32) not null,
+    kind varchar(8) not null,
+    topic varchar(128) not null,
+    listener varchar(128) not null,
+    node varchar(192) not null,
+    log_position bigint not null,
+    seen_at bigint not null,
+    unique (scope_id, id)
+);
+
+create table if not exists coordination_outbox_delivery (
+    listener_id varchar(32) not null,
+    log_position bigint not null,
+    key_id varchar(32) not null,
+    primary key (listener_id, log_position),
+    unique (key_id, log_position)
+);
+
+create table if not exists coordination_outbox_key (
+    id varchar(32) not null primary key,
+    listener_id varchar(32) not null,
+    owner varchar(192) not null,
+    due_at bigint not null,
+    failed_position bigint not null,
+    attempts bigint not null,
+    unique (listener_id, due_at, id)
+);
+
+create table if not exists coordination_outbox_dead_letter (
+    id varchar(36) not null primary key,
+    scope_id varchar(32) not null,
+    failed_at bigint not null,
+    topic varchar(128) not null,
+    listener varchar(128) not null,
+    node varchar(128) not null,
+    sender varchar(192) not null,
+    message_number bigint not null,
+    attempts bigint not null,
+    error varchar(2000) not null,
+    payload text not null,
+    unique (scope_id, failed_at, id)
+);
+
+create table if not exists coordination_operation (
+    id varchar(38) not null primary key,
+    call_id varchar(38) not null unique,
+    scope_id varchar(16) not null,
+    state varchar(8) not null,
+    due_at bigint not null,
+    owner varchar(20) not null,
+    tries bigint not null,
+    crashes bigint not null,
+    problem varchar(2000) not null,
+    attempt_id varchar(38) not null,
+    name varchar(1536) not null,
+    operation_id varchar(1600) not null,
+    operation_key varchar(1536) not null,
+    node varchar(768) not null,
+    started_at bigint not null,
+    has_rollback bigint not null,
+    rollback_timeout bigint not null,
+    fingerprint varchar(64) not null,
+    locks text not null,
+    arguments text not null,
+    unique (scope_id, state, due_at, id)
+);
+
+create table if not exists coordination_operation_end (
+    id varchar(38) not null primary key,
+    outcome varchar(8) not null,
+    excluded text not null,
+    result text not null
+);
+
+create table if not exists coordination_operation_lock (
+    id varchar(70) not null primary key,
+    scope_id varchar(16) not null,
+    lock_id varchar(32) not null,
+    root_id varchar(38) not null,
+    lock_name varchar(3072) not null,
+    unique (scope_id, lock_id, id)
+);
+
+create table if not exists coordination_operation_owner (
+    id varchar(20) not null primary key,
+    expires_at bigint not null
+);
+
+create table if not exists coordination_job (
+    id varchar(64) not null primary key,
+    job_name varchar(512) not null,
+    version bigint not null,
+    state text not null,
+    history varchar(5000) not null,
+    application varchar(255)
+);

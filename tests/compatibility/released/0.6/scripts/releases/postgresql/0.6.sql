@@ -1,0 +1,7 @@
+-- Creates the tables that release 0.6 of Coordination added, unless they exist.
+
+create table if not exists coordination_fence_marker (
+    id bigint not null primary key,
+    stamp bigint not null,
+    used_at bigint not null
+);

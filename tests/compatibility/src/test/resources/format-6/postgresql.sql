@@ -1,0 +1,441 @@
+-- Creates all tables of Coordination, unless they exist.
+
+create table if not exists coordination_lock (
+    id varchar(64) not null primary key,
+    lock_name varchar(512) not null,
+    lock_key varchar(512) not null,
+    owner varchar(192) not null,
+    ticket bigint not null,
+    thread varchar(128) not null,
+    token_base bigint not null,
+    lease_until bigint not null,
+    next_owner varchar(192) not null,
+    next_ticket bigint not null,
+    others_wait integer not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_fence (
+    id varchar(64) not null primary key,
+    lock_name varchar(512) not null,
+    lock_key varchar(512) not null,
+    token bigint not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_inbox (
+    id varchar(64) not null primary key,
+    receiver varchar(128) not null,
+    subscriber varchar(128) not null,
+    sender varchar(160) not null,
+    last_number bigint not null
+);
+
+create table if not exists coordination_state (
+    id varchar(64) not null primary key,
+    machine varchar(255) not null,
+    state_key varchar(512) not null,
+    state varchar(255) not null,
+    version bigint not null,
+    token bigint not null,
+    transition_id varchar(36) not null,
+    stamp varchar(36) not null,
+    definition varchar(36) not null,
+    pending_to varchar(255),
+    pending_until bigint not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_outbox (
+    id varchar(64) not null primary key,
+    application varchar(255) not null,
+    owner varchar(192) not null,
+    written_at bigint not null,
+    sender varchar(192),
+    message_number bigint,
+    topic varchar(128) not null,
+    payload text not null
+);
+
+create table if not exists coordination_mailbox (
+    receiver varchar(32) not null,
+    sender varchar(32) not null,
+    packet_number bigint not null,
+    packet varchar(8000) not null,
+    sent_at bigint not null,
+    primary key (receiver, sender, packet_number)
+);
+
+create table if not exists coordination_outbox_log (
+    id varchar(64) not null primary key,
+    topic_id varchar(32) not null,
+    log_position bigint not null,
+    committed_at bigint not null,
+    sender varchar(192) not null,
+    message_number bigint not null,
+    listener varchar(128),
+    node varchar(128),
+    payload text not null,
+    unique (topic_id, log_position, committed_at, message_number, id)
+);
+
+create table if not exists coordination_outbox_cursor (
+    id varchar(32) not null primary key,
+    scope_id varchar(32) not null,
+    kind varchar(8) not null,
+    topic varchar(128) not null,
+    listener varchar(128) not null,
+    node varchar(192) not null,
+    log_position bigint not null,
+    seen_at bigint not null,
+    unique (scope_id, id)
+);
+
+create table if not exists coordination_outbox_delivery (
+    listener_id varchar(32) not null,
+    log_position bigint not null,
+    key_id varchar(32) not null,
+    primary key (listener_id, log_position),
+    unique (key_id, log_position)
+);
+
+create table if not exists coordination_outbox_key (
+    id varchar(32) not null primary key,
+    listener_id varchar(32) not null,
+    owner varchar(192) not null,
+    due_at bigint not null,
+    failed_position bigint not null,
+    attempts bigint not null,
+    unique (listener_id, due_at, id)
+);
+
+create table if not exists coordination_outbox_dead_letter (
+    id varchar(36) not null primary key,
+    scope_id varchar(32) not null,
+    failed_at bigint not null,
+    topic varchar(128) not null,
+    listener varchar(128) not null,
+    node varchar(128) not null,
+    sender varchar(192) not null,
+    message_number bigint not null,
+    attempts bigint not null,
+    error varchar(2000) not null,
+    payload text not null,
+    unique (scope_id, failed_at, id)
+);
+
+create table if not exists coordination_operation (
+    id varchar(38) not null primary key,
+    call_id varchar(38) not null unique,
+    scope_id varchar(16) not null,
+    state varchar(8) not null,
+    due_at bigint not null,
+    owner varchar(20) not null,
+    tries bigint not null,
+    crashes bigint not null,
+    problem varchar(2000) not null,
+    attempt_id varchar(38) not null,
+    name varchar(1536) not null,
+    operation_id varchar(1600) not null,
+    operation_key varchar(1536) not null,
+    node varchar(768) not null,
+    started_at bigint not null,
+    has_rollback bigint not null,
+    rollback_timeout bigint not null,
+    fingerprint varchar(64) not null,
+    locks text not null,
+    arguments text not null,
+    unique (scope_id, state, due_at, id)
+);
+
+create table if not exists coordination_operation_end (
+    id varchar(38) not null primary key,
+    outcome varchar(8) not null,
+    excluded text not null,
+    result text not null
+);
+
+create table if not exists coordination_operation_lock (
+    id varchar(70) not null primary key,
+    scope_id varchar(16) not null,
+    lock_id varchar(32) not null,
+    root_id varchar(38) not null,
+    lock_name varchar(3072) not null,
+    unique (scope_id, lock_id, id)
+);
+
+create table if not exists coordination_operation_owner (
+    id varchar(20) not null primary key,
+    expires_at bigint not null
+);
+
+create table if not exists coordination_job (
+    id varchar(64) not null primary key,
+    job_name varchar(512) not null,
+    version bigint not null,
+    state text not null,
+    history varchar(5000) not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_outbox_timer (
+    id varchar(32) not null primary key,
+    scope_id varchar(32) not null,
+    due_at bigint not null,
+    stamp varchar(32) not null,
+    topic varchar(128) not null,
+    timer_id varchar(255) not null,
+    tenant varchar(256) not null,
+    headers text not null,
+    payload text not null,
+    unique (scope_id, due_at, stamp)
+);
+
+-- Changes coordination_fence, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_fence''::regclass and attname = ''used_at'') = 0 then alter table coordination_fence add column used_at bigint; end if; end';
+
+-- Changes coordination_outbox, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox add column headers text; end if; end';
+
+-- Changes coordination_outbox_log, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_log''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_log add column headers text; end if; end';
+
+-- Changes coordination_outbox_dead_letter, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_dead_letter''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_dead_letter add column headers text; end if; end';
+
+create table if not exists coordination_fence_marker (
+    id bigint not null primary key,
+    stamp bigint not null,
+    used_at bigint not null
+);
+insert into coordination_lock values ('f633474e248cb7405d4cfff6837752d48a983485287bafd847b3b81fb977fa73', 'Sitz für 界 🔑', '''1''; -- "\" %_:{}?', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435637001', 1799093435637001, 4952693435637772, '', 0, 0, 'box-office');
+insert into coordination_lock values ('988181fa96625184742e16803805a5ed9ce13e29acad379166f561debe4498a2', 'backup', '', 'Kasse Süd/1783000100000@1783000000000003', 1783000000000003, 'worker', 1799093435685403, 4952693435685404, '', 0, 0, 'bar f?r ?G?ste?');
+insert into coordination_lock values ('ca62a25f24825c518adb9a1d1c1bea7629d68ab2ff14cab35978d049df4510b4', 'backup', '', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435681643', 1799093435681643, 4952693435683189, '', 0, 0, 'box-office');
+insert into coordination_lock values ('179461d4e198e99e8e87be99739ee601679d176b1020aec7571f0d526a255627', 'billing', 'north', 'box-a/1783000000000@1799093435701851', 1799093435701851, 'main', 1799093435702471, 4952693435703259, '', 0, 0, 'box-office');
+insert into coordination_lock values ('i01ce41d05894cf21b9b95b585aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa', 'coordination-instance', 'FAEgl1OvpRPBKIt8/UOvsQR4VVNDsf4OcxG0bf5m/i5PmYBfz3VLADHHJsXa9z8Lp3+ju6+6uKVTd1do5M8ZynyUvVShnUlx8wQvPvyx7waMRWfj8C4DNcIld12lNYmT0U4Mm4DhX0fcoUjUBThvZmN05a4melcFoXalrNHgrhnVXrwqwrivzjmrSOtp8z0khdE71HYMWqD5FdbatKn9Lk+Ftqa85r5MzcfJPAlTLY3vAWssX4uqknrXeiUUBFDaX09ki7Y9kIS1z1Ukiw9ERz80YEP9W9RKJYhaO5ykaupEq7VQB1jc3rtKwunwZVafdGEnB+d2E0VhFuqZklP9hvgFA5xzHyVBVG5K0lfveappMphyPza5dZYwGFA=', '', 0, '', 1799093435692854, 4952693435692856, 'box-a/1783000000000', 0, 0, null);
+insert into coordination_lock values ('i1129e82120b98b93920035705ffffffffffffffffffffffffffffffff', 'coordination-instance', '1 staging', '', 0, '', 1799093435666746, 4952693435666747, 'box-a/1783000000000', 0, 0, null);
+insert into coordination_lock values ('i82e9537a76f76259e0d5519150123456789abcdef0123456789abcdef', 'coordination-instance', '1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= 0123456789abcdef0123456789abcdef ws://[::1]:4711 ws://127.0.0.1:4711', '', 0, '', 1799093435665908, 4952693435665910, 'Kasse Süd/1783000100000', 0, 0, null);
+insert into coordination_lock values ('i82e9537a76f76259e0d551915eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee', 'coordination-instance', '1 expired', '', 0, '', 1799093435666428, 222293435666430, 'box-a/1783000000000', 0, 0, null);
+insert into coordination_lock values ('naa66f8370b82328a7e9be59333a1ac160d3599d2c9d44ced', 'coordination-node-id', 'Kasse Süd', '', 0, '', 1799093435704193, 4952693435704195, '0123456789abcdef0123456789abcdef', 0, 0, null);
+insert into coordination_lock values ('55b1c2ba4b9f8a8ac488ea8c8d9290d452424dd4c7212ce174bcb03db53fd2e1', 'coordination-outbox', 'box-a/1799093439479', '', 1799093439517890, 'coordination-outbox-1', 1799093439520394, 1799093439524088, '', 0, 0, 'classes');
+insert into coordination_lock values ('6b2fa460ce7ae29747c747d749876194fa27a2654b3e0889d11eb2feceaf2f14', 'coordination-outbox', 'box-a/1799093439218', '', 1799093439252767, 'coordination-outbox-1', 1799093439256625, 1799093439263598, '', 0, 0, 'crashes');
+insert into coordination_lock values ('80b722d5d8f3c4dd12033fa818f95ea4d10b21deff5f8b394db9f1cfd59df1bb', 'coordination-outbox', 'box-a/1799093436435', '', 1799093436472866, 'coordination-outbox-1', 1799093436473921, 1799093436476064, '', 0, 0, 'paused-listener');
+insert into coordination_lock values ('9f0cf350c8b5c3e5ca5c5d3ba3f3f85c90e44a07775c626d171ccfc974dc9d69', 'coordination-outbox', 'box-a/1799093436526', '', 1799093436561683, 'coordination-outbox-1', 1799093436564375, 1799093438572683, '', 0, 0, 'paused-listener');
+insert into coordination_lock values ('a5cafd257169f6feefa4daa0926c776c5d7cea46e57f0355e52ed4817d9d3258', 'coordination-outbox', 'box-a/1799093439374', '', 1799093439407704, 'coordination-outbox-1', 1799093439413018, 1799093439426787, '', 0, 0, 'crashes');
+insert into coordination_lock values ('aafc7d0251ef277ee50613b2f5137d05b203aced7c3947c62ffd64d7d1d201d1', 'coordination-outbox', 'box-a/1799093436196', '', 1799093436273147, 'coordination-outbox-1', 1799093436275268, 1799093436290133, '', 0, 0, 'timers');
+insert into coordination_lock values ('bb74f899517d1fcafa5c5efd601dc076df1ac56a50ad91aef61785efd4ea1be3', 'coordination-outbox', 'box-a/1799093439108', '', 1799093439142568, 'coordination-outbox-1', 1799093439145728, 1799093439163848, '', 0, 0, 'crashes');
+insert into coordination_lock values ('e731840cd5f54162b428c01de47178f0bde72ef91eb5030e0befa5c0d4438561', 'coordination-outbox', 'box-a/1799093438819', '', 1799093438853530, 'coordination-outbox-1', 1799093438856540, 1799093438875525, '', 0, 0, 'headers');
+insert into coordination_lock values ('f26ba57cae53a7d8b1143d714880f99c53ba7f586b733c6f3f0e6e1ffd2e296d', 'coordination-outbox', 'box-a/1799093438925', '', 1799093438952715, 'coordination-outbox-1', 1799093438957640, 1799093438967264, '', 0, 0, 'headers');
+insert into coordination_lock values ('f2bce6f91fde4d9e4c63c6173f21092fcf7eed9c3cb53e80038f0fcc688c5939', 'coordination-outbox', 'box-a/1799093439574', '', 1799093439604660, 'coordination-outbox-1', 1799093439605482, 1799093439614606, '', 0, 0, 'classes');
+insert into coordination_lock values ('w6316daa953495a696708299b28603351c8ad4cfb662f3498f6c52e5458a9a28', 'coordination-waiter', '6316daa953495a696708299b286033cf7f41d93b022a92f97b274df0c763bb42', 'Kasse Süd/1783000100000@1783000000000003', 1783000000000003, '', 1799093435641809, 1799093435641809, '', 0, 0, 'box-office');
+insert into coordination_lock values ('wb1e2a7a0254142a5fcb42e7b6d1bf4517ffca4011834336702c2f0ae8a9a708', 'coordination-waiter', 'b1e2a7a0254142a5fcb42e7b6d1bf4e06df58fade69337294e1a425ef65c4778', 'Kasse 2/1783000000000@1783000000000002', 1783000000000002, '', 1799093435689302, 1799093435689302, '', 0, 0, 'box-office');
+insert into coordination_lock values ('wb1e2a7a0254142a5fcb42e7b6d1bf45a992095a1f360995e81bc8189ffcd9da', 'coordination-waiter', 'b1e2a7a0254142a5fcb42e7b6d1bf4e06df58fade69337294e1a425ef65c4778', 'Kasse 3/1783000000000@1783000000000003', 1783000000000003, '', 1799093435688809, 1799093435688810, '', 0, 0, 'box-office');
+insert into coordination_lock values ('coordination-wake-up-key', 'coordination-wake-up-key', '523a13fbf88563c02421f5d5a3596aa3a93a94c683f2203e3fad59d2d786a8e9', '', 0, '', 9223372036854775807, 0, '', 0, 0, null);
+insert into coordination_lock values ('064d5411517e64b92f89d0c6e415c8211ba882a92ad8e1c4378edce94487e22e', 'expired', '1', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker', 1799093435642993, 222293435642994, '', 0, 0, 'box-office');
+insert into coordination_lock values ('002a8c306dfc6a295afd41d21d06c20f51c529c0cfe149f9953ef370603c0340', 'exports', 'Süd 🔑', 'Kasse Süd/1783000100000@1', 1, 'worker', 1799093435698830, 4952693435698832, '', 0, 0, 'box-office');
+insert into coordination_lock values ('914f1e1818c97658d41f14b514b2d995cff31f5592e6b97c85667fad38590c60', 'exports', 'Süd 🔑#permit-2', 'Kasse Süd/1783000100000@2', 2, 'worker', 1799093435701214, 4952693435701216, '', 0, 0, 'box-office');
+insert into coordination_lock values ('2ee2d81b0258ea599950d76b0827079ed28357df11f7ccf5d8131f6393c0c46e', 'leader', 'expiry', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435643818', 1799093435643818, 4952693435644252, '', 0, 0, 'box-office');
+insert into coordination_lock values ('ecbe403d20982821ba5158e7ac6a22b549bebe59a12f150d98ff8c558dbfef76', 'nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn', 'ääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääää', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435638782', 1799093435638782, 4952693435639236, '', 0, 0, 'box-office');
+insert into coordination_lock values ('6316daa953495a696708299b286033cf7f41d93b022a92f97b274df0c763bb42', 'queue', '1', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435640243', 1799093435640243, 4952693435640684, 'Kasse Süd/1783000100000@1783000000000002', 1783000000000002, 3, 'box-office');
+insert into coordination_lock values ('b1e2a7a0254142a5fcb42e7b6d1bf4e06df58fade69337294e1a425ef65c4778', 'queue für 界', '🔑 3', 'Kasse 0/1783000000000@1783000000000000', 1783000000000000, 'worker', 1799093435687813, 4952693435687814, 'Kasse 1/1783000000000@1783000000000001', 1783000000000001, 3, 'box-office');
+insert into coordination_lock values ('29f1f46974c9b8059f9179a0fb989837f46280c12baa2e4856158ecbe3cb05ac', 'report', '', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435625207', 1799093435625207, 4952693435628704, '', 0, 0, 'box-office');
+insert into coordination_lock values ('071749329772546b9d6b4483019d212361ca70b1c6bf13e0df4e3d55a74c07ee', 'seat', 'A-12 ', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435634920', 1799093435634920, 4952693435635814, '', 0, 0, 'box-office');
+insert into coordination_lock values ('c725c088a11d271fe252e212e22f1c437c0cfecb5576fe5200d0f074cf37a561', 'seat', 'A-12', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435630301', 1799093435630301, 4952693435631520, '', 0, 0, 'box-office');
+insert into coordination_lock values ('f9cf894d109aa53e7bc66dda71b23f83e02c66536d788336789fbe6709a23c64', 'seat', 'a-12', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799093435632808', 1799093435632808, 4952693435633809, '', 0, 0, 'box-office');
+insert into coordination_lock values ('614a78131d01df0d6bfcf5f1ca429d0d6d12e482bcb3d729661799950546a492', 'wanted', '🔑 4', 'Kasse 0/1783000000000@+1783000000000000', 1783000000000000, 'worker', 1799093435690355, 4952693435690356, 'Kasse 1/1783000000000@+1783000000000001', 1783000000000001, 0, 'box-office');
+insert into coordination_fence values ('f633474e248cb7405d4cfff6837752d48a983485287bafd847b3b81fb977fa73', 'Sitz für 界 🔑', '''1''; -- "\" %_:{}?', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('d4e98a016c075086c48149e7f29dd96baff8e53c7f79295dc3488fee07ef8448', 'account', 'later ''界'' 🔑', 3456914881301027840, 'fenced-transactions', 1799093438771);
+insert into coordination_fence values ('f9368956c1cdf6ae27f9e7cf2a8221ccbc82abab7df5488375b552d8f412fc96', 'account', 'earlier ''界'' 🔑', 227628481294472192, 'fenced-transactions', 1799093438766);
+insert into coordination_fence values ('a43bd39bb8e8d8da441c401351d1cdb9c028d45dc1fc9cd57e10ba224309743a', 'billing', '', 1842271681180715008, 'paused-job', 1799050238659);
+insert into coordination_fence values ('ecbe403d20982821ba5158e7ac6a22b549bebe59a12f150d98ff8c558dbfef76', 'nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn', 'ääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääää', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('29f1f46974c9b8059f9179a0fb989837f46280c12baa2e4856158ecbe3cb05ac', 'report', '', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('071749329772546b9d6b4483019d212361ca70b1c6bf13e0df4e3d55a74c07ee', 'seat', 'A-12 ', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('c725c088a11d271fe252e212e22f1c437c0cfecb5576fe5200d0f074cf37a561', 'seat', 'A-12', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('f9cf894d109aa53e7bc66dda71b23f83e02c66536d788336789fbe6709a23c64', 'seat', 'a-12', 9223372036854774783, 'box-office', null);
+insert into coordination_inbox values ('16825dbdd937846db1a3665e257419a17cd5eaf8a971e4582b0774961f88ab6b', 'box-a', 'shipments', 'box-a/4611687801427387904', 7);
+insert into coordination_inbox values ('4e42c65e5cfd3e767d92a471470f37ac4813861d57aac2c306a46d376bd06e9c', 'box-a', 'sums für ''Kasse''', 'Kasse Süd/1783000100000', 4);
+insert into coordination_inbox values ('78c1e94a6b0646b17705eeca0b50c9726187a13c0c548f256cfe596d215fe7a7', 'box-a', 'sums für ''Kasse''', 'box-a/1783000000000', 9223372036854775806);
+insert into coordination_inbox values ('e799aeb50bca5ba0d218ced932987c557a933811f18dd885a4789219ecfc28e2', 'box-a', 'mails', 'Kasse Süd/1783000100000', 4);
+insert into coordination_inbox values ('f72194bea632538c32feb6cf3e4343ebbe55bd5b8458c4e6be426bffb517df3e', 'box-a', 'mails', 'box-a/1783000000000', 9223372036854775806);
+insert into coordination_inbox values ('bb880b486b34f043c9f449b323a6cdf6edae2b1aa6b4041a9b9163c832b4c5c1', 'box-c', 'mails', 'box-c/4611686018427387905', 6);
+insert into coordination_inbox values ('e143d62f3fe2195cf252b297166ff46bc5a59b1f657c68b8cb2597fd928c4d1e', 'box-c', 'mails', 'box-c/1', 5);
+insert into coordination_inbox values ('u82e9537a76f76259e0d55195bb880b486b34f043c9f449b323a6cdf6edae2b1', 'coordination-last-use', 'bb880b486b34f043c9f449b323a6cdf6edae2b1aa6b4041a9b9163c832b4c5c1', 'STORE/6', 222293435706430);
+insert into coordination_inbox values ('u82e9537a76f76259e0d55195e143d62f3fe2195cf252b297166ff46bc5a59b1', 'coordination-last-use', 'e143d62f3fe2195cf252b297166ff46bc5a59b1f657c68b8cb2597fd928c4d1e', 'PROCESS/5', 222293435706129);
+insert into coordination_state values ('0464a9aa948df8ed8f9282283148d3744ccf610149fdccfe17a7873bc3eaaeaa', 'Bestellung für 界', '18', 'PAID', 1, 0, 'cuafAMaY1Ww1ECy6FpeK2511495fa559', 'VWGtBOr/LMrM14So7Ycp5ccb79c16ef9', '2924311e-ee0b-3844-a521-e0302dd9cc3e', 'ISSUED', 4952693435650921, 'box-office');
+insert into coordination_state values ('848af0200ca0601f5fbba3acce6b5fe1130189e258d0e3d58e12bf81a1fa31b8', 'Bestellung für 界', '19', 'PAID', 1, 0, 'ZE1zWRYtUhrSPu3aleZA2511495fa559', 'ujFjY/PtmdfiWWpZ9ifH5ccb79c16ef9', '2924311e-ee0b-3844-a521-e0302dd9cc3e', 'ISSUED', 222293435655186, 'box-office');
+insert into coordination_state values ('8dd2c1b06347b09310005fc6b4c9994c2fa3c93f83fa7997e161d88931444dfd', 'Bestellung für 界', '17 ''\'' 🔑', 'PAID', 1, 1825792000000000000, '8bZqCWHqIm0iEkDV+xoW2511495fa559', '8bZqCWHqIm0iEkDV+xoW2511495fa559', '2924311e-ee0b-3844-a521-e0302dd9cc3e', null, 1799093435646821, 'box-office');
+insert into coordination_state values ('45844a7b21622ac3e546bfb5e9dc81a435f20377dffc1085feb25d41f214031f', 'parcel', '1', 'in Arbeit', 1, 0, 'NOMXVhb+3CEdnuPAH4eCbac663a3fc3e', 'NOMXVhb+3CEdnuPAH4eCbac663a3fc3e', '71ee7c57-d1a4-3ba2-b71e-264fa3848460', null, 1799093435647946, 'box-office');
+insert into coordination_state values ('37083631f165227226af96393c7bf5e315b2510c72484adfe476b8a8acba236a', 'reservation', 'open ''界'' 🔑', 'RESERVED', 0, 0, 'Re0pIDY3e0Hy7TRt9IwOb75cad162827', 'GZ/RZatjXHHOyrDc93/J', '97933c4f-e450-3389-9490-7c67b40d7850', null, 1799093436384003, 'state-timeouts');
+insert into coordination_state values ('bd1eea21373c03f6b425ed613a33e98b5df603d09e03093ec0a82ed47d6de170', 'reservation', 'overdue ''界'' 🔑', 'RESERVED', 0, 0, 'MP5R+fijGDn05B6jfLcNb75cad162827', '+BQghMbgowihM+0ZYdXw', '97933c4f-e450-3389-9490-7c67b40d7850', null, 1799093436381394, 'state-timeouts');
+insert into coordination_outbox values ('2772bd4bc66b:log:000664441528037aa36ab2e3c00e2c4c', 'archive', 'box-a/1783000000000', 1799093435761530, null, null, 'Verkäufe ''heute''', 'AP9cCg==', '');
+insert into coordination_outbox values ('c8c39ae5-fbd4-4796-a916-b7ef9ea00854', 'bar', 'box-a/1783000000000', 1799093435678319, null, null, 'Verkäufe ''heute''', 'eyJzZWF0Ijoi55WMIPCflJEifQ==', '');
+insert into coordination_outbox values ('1e90129b-3228-48c1-8202-19aa6d1eb7b7', 'box-office', 'box-a/1783000000000', 1799093435672530, 'box-a/4611687801427387904', 7, 'Verkäufe ''heute''', 'eyJzZWF0Ijoi55WMIPCflJEifQ==', '');
+insert into coordination_outbox values ('42905097-bc60-4f82-8b35-7761c4984d7a', 'box-office', 'box-a/1783000000000', 1799093435674728, null, null, 'Verkäufe ''heute''', 'AP9cCg==', '');
+insert into coordination_outbox values ('158d4980-da93-4c90-8ba0-7c38e2cc23e5', 'kiosk', 'box-a/1783000000000', 1799093438972387, null, null, 'Verkäufe ''heute''', 'AP9cCg==', 'AgVlbXB0eQAGdGVuYW50CVPDvGQg8J+UkQ==');
+insert into coordination_mailbox values ('0123456789abcdef0123456789abcdef', 'e99dbc484b7f0dce8950a2829a0d9014', 1, 'first AAE+/w==', 1799093435680471);
+insert into coordination_mailbox values ('0123456789abcdef0123456789abcdef', 'e99dbc484b7f0dce8950a2829a0d9014', 2, 'second ', 1799093435680618);
+insert into coordination_outbox_log values ('05c8b37331fa:log:00066444152a3886a8fed43c8eb7817b', '056d6e7617d43973b1fce4b681f413a1', 4, 1799093435906873, 'Kasse Süd/1799093435815', 1799093435906182, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo0fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:00066444152a3cba8db5e37c87ec5377', '056d6e7617d43973b1fce4b681f413a1', 5, 1799093435907475, 'Kasse Süd/1799093435815', 1799093435907258, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo1fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:00066444152a3f6a82c060325a77b496', '056d6e7617d43973b1fce4b681f413a1', 6, 1799093435908096, 'Kasse Süd/1799093435815', 1799093435907946, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo2fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:00066444152a41059b67534bdb08b178', '056d6e7617d43973b1fce4b681f413a1', 7, 1799093435909020, 'Kasse Süd/1799093435815', 1799093435908357, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBFIiwibnVtYmVyIjo3fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:00066444152bef76afe8a4c69c655ad2', '056d6e7617d43973b1fce4b681f413a1', 8, 1799093436021469, 'box-b/1799093435988', 1799093436018550, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo4fQ==', 'AxRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUSY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUEU2FsZQ==');
+insert into coordination_outbox_log values ('05c8b37331fa:log:00066444152c0a0c8756800da1869e9a', '056d6e7617d43973b1fce4b681f413a1', 9, 1799093436025716, 'box-b/1799093435988', 1799093436025356, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBFIiwibnVtYmVyIjo5fQ==', 'AxRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUSY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUEU2FsZQ==');
+insert into coordination_outbox_log values ('again:52186487-f499-3f51-a444-677abeda3790', '056d6e7617d43973b1fce4b681f413a1', 10, 1799093436031324, 'Kasse Süd/1799093435815', 1799093435886657, 'shipping', '', 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBDIiwibnVtYmVyIjozfQ==', 'BRRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABBjb29yZGluYXRpb24ta2V5ElJlaWhlICfnlYwnIPCflJEgQxJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('4efa327c6323:log:00066444155ba48c90a60cf3156813e7', '06ac3be2bee4d8bc8fc9110fa964389c', 1, 1799093439147064, 'box-a/1799093439108', 1799093439145100, null, null, 'aHVnZS5wbmc=', '');
+insert into coordination_outbox_log values ('3c5ff5860bea:log:000664441558c14fab6a8f1103a156f0', '4ae4f5b48d77b174aa591085985d993c', 2, 1799093438959345, 'box-a/1799093438925', 1799093438955855, null, null, 'eyJzZWF0IjoiQS0yIiwicHJpY2UiOjF9', 'BQdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczosaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5IZWFkZXJzU2FtcGxlJFJlZnVuZGVkEmNvb3JkaW5hdGlvbi1ub3RlcwF2EWNvb3JkaW5hdGlvbi10eXBlCFJlZnVuZGVkBnRlbmFudAlTw7xkIPCflJE=');
+insert into coordination_outbox_log values ('3c5ff5860bea:log:000664441558e26f862ad242b9915d6f', '4ae4f5b48d77b174aa591085985d993c', 3, 1799093438964529, 'box-a/1799093438925', 1799093438964335, null, null, 'eyJzZWF0IjoiQS0yIiwicHJpY2UiOjEyLjUwfQ==', 'BQdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5IZWFkZXJzU2FtcGxlJFNvbGQSY29vcmRpbmF0aW9uLW5vdGVzBXY7LmI7EWNvb3JkaW5hdGlvbi10eXBlBFNvbGQGdGVuYW50CVPDvGQg8J+UkQ==');
+insert into coordination_outbox_log values ('f31e6b186a2c:log:000664441552d483acb7342f562d14b3', '874d3fc798b11e4daeaf54db9af00685', 1001, 1799093438569176, 'box-a/1799093436526', 1799093438567555, null, null, 'QS0xMg==', '');
+insert into coordination_outbox_log values ('2772bd4bc66b:log:000664441528037aa36ab2e3c00e2c4c', 'cf6ed12c2c86c9c765ee3f5d9ff2b06f', 0, 1799093435767147, 'box-a/1783000000000', 1799093435761530, null, null, 'AP9cCg==', '');
+insert into coordination_outbox_log values ('869fc5b6c3722fd2b712cbf43add1022', 'cf6ed12c2c86c9c765ee3f5d9ff2b06f', 0, 1799093435770404, 'Kasse Süd/4611687801427487904', 7, null, null, 'AQID', null);
+insert into coordination_outbox_log values ('af381028024e:log:000664441562b3ae9e6ab8b5836cb3e9', 'e3d5b237e75f1e61bfb1a1f113668ab3', 1, 1799093439609090, 'box-a/1799093439574', 1799093439607726, null, null, 'eyJjb250ZW50Ijp7InBhcmNlbCI6IjIifX0=', 'BBRjb29yZGluYXRpb24tY2xhc3Nlc4oBLGlvLmNvb3JkaW5hdGlvbi5jb21wYXRpYmlsaXR5LmRhdGEuUGF5bG9hZENsYXNzZXNTYW1wbGUkRW52ZWxvcGUKL0VudmVsb3BlLjAsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRMb3N0FWNvb3JkaW5hdGlvbi1kZWNsYXJlZAASY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUIRW52ZWxvcGU=');
+insert into coordination_outbox_log values ('af381028024e:log:000664441562bfb5b5da84918167f025', 'e3d5b237e75f1e61bfb1a1f113668ab3', 2, 1799093439611016, 'box-a/1799093439574', 1799093439610805, null, null, 'eyJjb250ZW50Ijp7InBhcmNlbCI6IjEifX0=', 'BBRjb29yZGluYXRpb24tY2xhc3Nlc4oBLGlvLmNvb3JkaW5hdGlvbi5jb21wYXRpYmlsaXR5LmRhdGEuUGF5bG9hZENsYXNzZXNTYW1wbGUkRW52ZWxvcGUKL0VudmVsb3BlLjAsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRTZW50FWNvb3JkaW5hdGlvbi1kZWNsYXJlZAASY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUIRW52ZWxvcGU=');
+insert into coordination_outbox_log values ('af381028024e:log:000664441562c43fae02516258222864', 'e3d5b237e75f1e61bfb1a1f113668ab3', 3, 1799093439612218, 'box-a/1799093439574', 1799093439611967, null, null, 'eyJwYXJjZWwiOiI0In0=', 'AxRjb29yZGluYXRpb24tY2xhc3Nlc0YsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRTaGlwcGluZyREb25lEmNvb3JkaW5hdGlvbi1ub3RlcwF2EWNvb3JkaW5hdGlvbi10eXBlBERvbmU=');
+insert into coordination_outbox_log values ('af381028024e:log:000664441562c7d7bd1a02d22edcec89', 'e3d5b237e75f1e61bfb1a1f113668ab3', 4, 1799093439612986, 'box-a/1799093439574', 1799093439612887, null, null, 'eyJwYXJjZWwiOiIzIn0=', 'AxRjb29yZGluYXRpb24tY2xhc3Nlc0UsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRCaWxsaW5nJERvbmUSY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUERG9uZQ==');
+insert into coordination_outbox_cursor values ('a07c8e1631411ba3bc538981f08933bb', '04f0647a647a9f057d3e8c990134bb1b', 'START', 'Verkäufe ''heute''', '', '', 0, 1799093435769636);
+insert into coordination_outbox_cursor values ('cf6ed12c2c86c9c765ee3f5d9ff2b06f', '04f0647a647a9f057d3e8c990134bb1b', 'HEAD', 'Verkäufe ''heute''', '', '', 0, 1799093435769553);
+insert into coordination_outbox_cursor values ('831a9165bab1f227ff755ecd4867c164', '29cf6da9bca2f4c3682132f76f33dff7', 'PAUSABLE', 'uploads', '', 'box-a', 0, 222293439407922);
+insert into coordination_outbox_cursor values ('0cc1138ede4212c685ff3f9d45f63221', '2ddc47c017f2c380c6cfc062cede18fb', 'SENDER', 'Verkäufe ''heute''', '', 'Kasse Süd/4611687801427487904', 7, 1799093435770579);
+insert into coordination_outbox_cursor values ('7de61f7df35aafc8df9b05695a6f9404', '2ddc47c017f2c380c6cfc062cede18fb', 'WRITER', '', '', 'box-a/1783000000000', 0, 1799093435760974);
+insert into coordination_outbox_cursor values ('efb26b10372db2a8aec0436e6c45c64e', '333d28c25c09f125f276e5cf6fdd1c80', 'WRITER', '', '', 'box-a/1799093436435', 0, 1799093436476664);
+insert into coordination_outbox_cursor values ('fbea04402293fa60796af2da266f7b89', '333d28c25c09f125f276e5cf6fdd1c80', 'WRITER', '', '', 'box-a/1799093436526', 0, 1799093436571815);
+insert into coordination_outbox_cursor values ('4ae4f5b48d77b174aa591085985d993c', '49703f9ae1632f84a218d32cc31ea410', 'HEAD', 'orders', '', '', 3, 1799093438848425);
+insert into coordination_outbox_cursor values ('5e784bbbe4964e09440773896223da6e', '49703f9ae1632f84a218d32cc31ea410', 'START', 'orders', '', '', 1, 1799093438848516);
+insert into coordination_outbox_cursor values ('c04cc97ec53795c2bf047c5a07d3c3f3', '49703f9ae1632f84a218d32cc31ea410', 'ONCE', 'orders', 'sell', '', 1, 1799093438850134);
+insert into coordination_outbox_cursor values ('f925f5840ec509a53d840632c2bce677', '49703f9ae1632f84a218d32cc31ea410', 'ONCE', 'orders', 'refund', '', 1, 1799093438850134);
+insert into coordination_outbox_cursor values ('271aa89dcac03472257469782a595be3', '5baa677cdafe20a24d33327fb1257671', 'WRITER', '', '', 'box-a/1799093439218', 0, 1799093439253902);
+insert into coordination_outbox_cursor values ('e47f10891c9c14ce97ecca7685e53ace', '5baa677cdafe20a24d33327fb1257671', 'WRITER', '', '', 'box-a/1799093439108', 0, 1799093439145921);
+insert into coordination_outbox_cursor values ('e7c41caad68bde2e524f7d03dc524bd0', '5baa677cdafe20a24d33327fb1257671', 'WRITER', '', '', 'box-a/1799093439374', 0, 1799093439410946);
+insert into coordination_outbox_cursor values ('48ff6dd090415f19187e1c610aac2f2c', '65b7319429b3eeb40a4cf3dae6eadc24', 'ONCE', 'parcels', 'track', '', 0, 1799093439513838);
+insert into coordination_outbox_cursor values ('59d0db86cde062fdf2882fe27630a8ef', '65b7319429b3eeb40a4cf3dae6eadc24', 'ONCE', 'parcels', 'claim', '', 0, 1799093439513838);
+insert into coordination_outbox_cursor values ('6b89ccc22721390f4c3589c0349ae956', '65b7319429b3eeb40a4cf3dae6eadc24', 'ONCE', 'parcels', 'book', '', 0, 1799093439513838);
+insert into coordination_outbox_cursor values ('9d2a9ff96bbfb936d4acdc3d768e5421', '65b7319429b3eeb40a4cf3dae6eadc24', 'START', 'parcels', '', '', 0, 1799093439512025);
+insert into coordination_outbox_cursor values ('e3d5b237e75f1e61bfb1a1f113668ab3', '65b7319429b3eeb40a4cf3dae6eadc24', 'HEAD', 'parcels', '', '', 4, 1799093439511933);
+insert into coordination_outbox_cursor values ('-6efd9b3e756579128de9ece661f41f4', '6721bf3636c55f6cc14c27f012cd1121', 'FLOOR', 'tickets', 'printer', '', 1001, 1799093436469946);
+insert into coordination_outbox_cursor values ('-874d3fc798b11e4daeaf54db9af0068', '6721bf3636c55f6cc14c27f012cd1121', 'FLOOR', 'tickets', '', '', 1001, 1799093436469946);
+insert into coordination_outbox_cursor values ('de4b04d79c9f5c5a4b44175e440d2021', '682ee4ff20094060b9cbcbb27e0cc0d2', 'TYPE', 'reminders', 'remind', 'Reminder', 0, 1799093436269074);
+insert into coordination_outbox_cursor values ('181d0c727d78e83fe9919a64db7996de', '75a99410177ef5f3f354a6630fd4fee4', 'TYPE', 'orders', 'refund', 'Refunded', 0, 1799093438848985);
+insert into coordination_outbox_cursor values ('c18d4701c3a887f84469ceaef0c8c5b7', '75a99410177ef5f3f354a6630fd4fee4', 'TYPE', 'orders', 'sell', 'Sold', 0, 1799093438849023);
+insert into coordination_outbox_cursor values ('49325e53858554657c7d64da9f5b3b38', '7705d248b1151fcfca68fc1574d80ff3', 'WRITER', '', '', 'box-a/1799093436341', 0, 1799093436377879);
+insert into coordination_outbox_cursor values ('3e1a8b3eb4ca78966eea6117876396bb', '7848123a2d5e38f8dd7fb7ac01fe7f3f', 'START', 'tickets', '', '', 1000, 1799093436465018);
+insert into coordination_outbox_cursor values ('6efd9b3e756579128de9ece661f41f4f', '7848123a2d5e38f8dd7fb7ac01fe7f3f', 'ONCE', 'tickets', 'printer', '', 1000, 1799093436557642);
+insert into coordination_outbox_cursor values ('874d3fc798b11e4daeaf54db9af00685', '7848123a2d5e38f8dd7fb7ac01fe7f3f', 'HEAD', 'tickets', '', '', 1001, 1799093436464928);
+insert into coordination_outbox_cursor values ('06ac3be2bee4d8bc8fc9110fa964389c', '87a4e1bb96ed736ab8374b1e4d46be07', 'HEAD', 'uploads', '', '', 1, 1799093439138070);
+insert into coordination_outbox_cursor values ('456d5e014e1bee50e8b47f6b1b97de97', '87a4e1bb96ed736ab8374b1e4d46be07', 'READER', 'uploads', 'preview', 'box-a', 0, 222293439407904);
+insert into coordination_outbox_cursor values ('963ac8594fac9266733cd05a63ce1d5e', '87a4e1bb96ed736ab8374b1e4d46be07', 'EACH', 'uploads', 'preview', '', 0, 1799093439404353);
+insert into coordination_outbox_cursor values ('a9700af23016ef50ee0a806841148694', '87a4e1bb96ed736ab8374b1e4d46be07', 'WORKER', 'uploads', 'resize', 'box-a', 0, 222293439407925);
+insert into coordination_outbox_cursor values ('c689c1493ab1159aa4b3fe9fce77ad66', '87a4e1bb96ed736ab8374b1e4d46be07', 'START', 'uploads', '', '', 0, 1799093439138166);
+insert into coordination_outbox_cursor values ('ee9ebde0da6023661f77d9d68396a70c', '87a4e1bb96ed736ab8374b1e4d46be07', 'ONCE', 'uploads', 'resize', '', 1, 1799093439404353);
+insert into coordination_outbox_cursor values ('125f5491b1e6c86d7402710c9660371b', 'a22a1b0133d15a22a0b67c5a2a82ee23', 'ONCE', 'reminders', 'remind', '', 0, 1799093436270260);
+insert into coordination_outbox_cursor values ('1d19646456c5c939407b427702c5d1f0', 'a22a1b0133d15a22a0b67c5a2a82ee23', 'HEAD', 'reminders', '', '', 0, 1799093436268270);
+insert into coordination_outbox_cursor values ('a7b7b6e5cd5a8a75e21a5ec8a405c1b9', 'a22a1b0133d15a22a0b67c5a2a82ee23', 'START', 'reminders', '', '', 0, 1799093436268368);
+insert into coordination_outbox_cursor values ('3f3237b6ddc91d0bcfde2cfa61c56bc6', 'a22d4d4208e2f1b2ddfd7b80f1d4872a', 'WRITER', '', '', 'box-a/1799093436196', 0, 1799093436276514);
+insert into coordination_outbox_cursor values ('bacacbaed2da545eaaba9141d1dfd918', 'bacacbaed2da545eaaba9141d1dfd918', 'TIMERS', '', '', '', 0, 0);
+insert into coordination_outbox_cursor values ('542abfdeebc7d09346161711c112f55a', 'bddb1dc7fcbba8f612981a39d33f220c', 'WRITER', '', '', 'box-b/1799093435988', 0, 1799093436029510);
+insert into coordination_outbox_cursor values ('665e9afa70381013650b24d38d1e8f48', 'bddb1dc7fcbba8f612981a39d33f220c', 'WRITER', '', '', 'Kasse Süd/1799093435815', 0, 1799093435858695);
+insert into coordination_outbox_cursor values ('01e3dc99a8377b7e4616d3c3ea683eac', 'c2c0cbd5c6fc6181b5d03070015c4400', 'WRITER', '', '', 'box-a/1799093438925', 0, 1799093438960610);
+insert into coordination_outbox_cursor values ('aff1d5fc696a3ea765f915413ea2c2a6', 'c2c0cbd5c6fc6181b5d03070015c4400', 'WRITER', '', '', 'box-a/1799093438819', 0, 1799093438855388);
+insert into coordination_outbox_cursor values ('269ececc8ff946947f314c937e052858', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'claim', 'Envelope', 0, 1799093439512563);
+insert into coordination_outbox_cursor values ('377374509c60aeecbe11c88ecef7fd1d', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'book', 'Done', 0, 1799093439512527);
+insert into coordination_outbox_cursor values ('3ccace9a4c0b9caed95e5397779ec1a6', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'claim', '<Lost', 0, 1799093439512590);
+insert into coordination_outbox_cursor values ('750c031805ce0eb170c84c263b396b62', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'track', '<Sent', 0, 1799093439512641);
+insert into coordination_outbox_cursor values ('f98e9b426fc9f26f4740f2d25ef446c7', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'track', 'Envelope', 0, 1799093439512615);
+insert into coordination_outbox_cursor values ('bbcb9d3200fb6be4a639f185fa2ffd36', 'ca030b27be6244157dae3b0404f5d163', 'PAUSABLE', 'sales', '', 'Kasse Süd', 0, 1799093435855786);
+insert into coordination_outbox_cursor values ('95cddd650a1a88bda92dc06b0078732a', 'cc019772764751e0c45364195d9765a1', 'PAUSE', 'tickets', 'printer', 'Zoë ''界''', 0, 1799093436566536);
+insert into coordination_outbox_cursor values ('038387828ab5d5ce1f9833d7cf4041db', 'daa5a7f3d5bdab6f62bfaf2806a27385', 'TYPE', 'sales', 'mails', 'Sale', 0, 1799093435847561);
+insert into coordination_outbox_cursor values ('14ec73b63f37c15b462ccecc4d989e1c', 'daa5a7f3d5bdab6f62bfaf2806a27385', 'TYPE', 'sales', 'shipping', 'Sale', 0, 1799093435847598);
+insert into coordination_outbox_cursor values ('e6a1fc4440722f26daf9e7bf4936895e', 'e6a1fc4440722f26daf9e7bf4936895e', 'TIMERS', '', '', '', 0, 0);
+insert into coordination_outbox_cursor values ('09966e9368d8ee3829f2c6f4ac731541', 'e83a60fbcecc9a6be89a734f4b9a489e', 'WRITER', '', '', 'box-a/1799093439479', 0, 1799093439519314);
+insert into coordination_outbox_cursor values ('5b60966f054ab910bdf2806163c6e42b', 'e83a60fbcecc9a6be89a734f4b9a489e', 'WRITER', '', '', 'box-a/1799093439574', 0, 1799093439606969);
+insert into coordination_outbox_cursor values ('056d6e7617d43973b1fce4b681f413a1', 'fde596953722fbf26095b636e3d9f2e1', 'HEAD', 'sales', '', '', 10, 1799093435846696);
+insert into coordination_outbox_cursor values ('54ebe0aec8a1acadb5d1b3bc04ed3a51', 'fde596953722fbf26095b636e3d9f2e1', 'START', 'sales', '', '', 3, 1799093435846790);
+insert into coordination_outbox_cursor values ('74ab95cd928619660df995710091916e', 'fde596953722fbf26095b636e3d9f2e1', 'EACH', 'sales', 'mails', '', 3, 1799093435848972);
+insert into coordination_outbox_cursor values ('adccf526c9953221cade2d35e5d70426', 'fde596953722fbf26095b636e3d9f2e1', 'READER', 'sales', 'mails', 'Kasse Süd', 3, 222293435855736);
+insert into coordination_outbox_cursor values ('e56abb686655171b09879d0199cae696', 'fde596953722fbf26095b636e3d9f2e1', 'WORKER', 'sales', 'shipping', 'Kasse Süd', 0, 222293435855789);
+insert into coordination_outbox_cursor values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 'fde596953722fbf26095b636e3d9f2e1', 'ONCE', 'sales', 'shipping', '', 7, 1799093435848972);
+insert into coordination_outbox_cursor values ('4e1acf89ad28e724ab544b5fe1f9b64d', 'fef5bc309bd53b6ff34495a1bd783942', 'START', 'coordination-timeouts-reservation', '', '', 0, 1799093436370173);
+insert into coordination_outbox_cursor values ('591fbb58f7e5c3528848b418d8c70277', 'fef5bc309bd53b6ff34495a1bd783942', 'ONCE', 'coordination-timeouts-reservation', 'coordination-timeouts-reservation', '', 0, 1799093436371279);
+insert into coordination_outbox_cursor values ('9b812bc2c27a08535e290fcf5c5130dc', 'fef5bc309bd53b6ff34495a1bd783942', 'HEAD', 'coordination-timeouts-reservation', '', '', 0, 1799093436370122);
+insert into coordination_outbox_delivery values ('ee9ebde0da6023661f77d9d68396a70c', 1, 'c3c00857b69471e8522aa8fc0a077d53');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 4, 'cded8aa582afd3af4c0e3ec174f282b8');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 5, 'cded8aa582afd3af4c0e3ec174f282b8');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 6, 'cded8aa582afd3af4c0e3ec174f282b8');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 7, '0357e2b0ce2bf9beade6db86fff5bee6');
+insert into coordination_outbox_key values ('9efa27c83bdfd2ebe8c776c9bd05aff5', '963ac8594fac9266733cd05a63ce1d5e', 'box-a/1799093439374 +1', 222293439406617, 1, 0);
+insert into coordination_outbox_key values ('c3c00857b69471e8522aa8fc0a077d53', 'ee9ebde0da6023661f77d9d68396a70c', 'box-a/1799093439374 +2', 222293449412275, 1, 0);
+insert into coordination_outbox_key values ('0357e2b0ce2bf9beade6db86fff5bee6', 'f9a05d7d2f3ac7ec5d27cf71dab8fe15', 'Kasse Süd/1799093435815', 222293445914488, 0, 0);
+insert into coordination_outbox_key values ('cded8aa582afd3af4c0e3ec174f282b8', 'f9a05d7d2f3ac7ec5d27cf71dab8fe15', 'Kasse Süd/1799093435815', 222293445912265, 4, 1);
+insert into coordination_outbox_dead_letter values ('77474bd2-5dc4-39de-bffb-03ebbdee085e', '49703f9ae1632f84a218d32cc31ea410', 1799093438863633, 'orders', 'sell', 'box-a', 'box-a/1799093438819', 1799093438858645, 1, 'java.lang.IllegalStateException: No room for A-1', 'eyJzZWF0IjoiQS0xIiwicHJpY2UiOjd9', 'BwdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5IZWFkZXJzU2FtcGxlJFNvbGQVY29vcmRpbmF0aW9uLWRlY2xhcmVkABBjb29yZGluYXRpb24ta2V5A0EtMRJjb29yZGluYXRpb24tbm90ZXMFdjsuYTsRY29vcmRpbmF0aW9uLXR5cGUEU29sZAZ0ZW5hbnQJU8O8ZCDwn5SR');
+insert into coordination_outbox_dead_letter values ('c99baabf-be95-3899-996f-ba8617d63a31', 'fde596953722fbf26095b636e3d9f2e1', 1799093435874951, 'sales', 'shipping', 'Kasse Süd', 'Kasse Süd/1799093435815', 1799093435862847, 2, 'java.lang.IllegalStateException: Kein Platz für ''界''', 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBCIiwibnVtYmVyIjoyfQ==', 'BRRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABBjb29yZGluYXRpb24ta2V5ElJlaWhlICfnlYwnIPCflJEgQhJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_operation values ('5928546450a46cde1764000000000003000002', '0789d875e290ddb3c02873d1c46084df', 'f55e0d8be0264829', 'NESTED', -1576800000000000, '5928546450a46cde1764', 0, 0, '', '5928546450a46cde1764000000000003000002', 'charge', 'charge:saga f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799093436129588, 1, 30000000, '81f3b95602777c8c83959763eeaf470e', 'seat	''saga'' \u005c \ud83d\udd11', '[{"id":"saga f\u00FCr \u754C","seat":"''saga'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6Y2UxYmFmOWY1MmI2NGM3N2Y4NjY5ZjA4N2NjMTAxZTU6MGQxYjgzOWM4ZDliYjE0OWNlMDUSY29vcmRpbmF0aW9uLW5hbWVzBW9yZGVy');
+insert into coordination_operation values ('5928546450a46cde1764000000000004000000', '2c794d957b525be4fc94c328681e0241', 'f55e0d8be0264829', 'OPEN', -1576800000000000, '5928546450a46cde1764', 0, 0, '', '5928546450a46cde1764000000000004000000', 'charge', 'charge:open f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799093436132641, 1, 30000000, 'e3083c37efb0f46276d5d196618a976d', '', '[{"id":"open f\u00FCr \u754C","seat":"''open'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6Nzg4NjkzNDhlOTljMGMxNmViNTcyNjEwOGQ5YzI4YTM6MGQxYjgzOWM4ZDliYjE0OWNlMDUSY29vcmRpbmF0aW9uLW5hbWVzBW9yZGVy');
+insert into coordination_operation values ('930ccf5b64ee6f3cd208000000000003000000', '3ad920a2fb1943d6e677151cf47ed5d8', '5a61f649835ecdcf', 'CLOSED', 3375979839712103, '', 0, 0, '', '930ccf5b64ee6f3cd208000000000003000000', 'checkout-order', 'checkout-order:problem', '', 'box-a', 1799093439708183, 1, 30000000, '0d86bcddbb866f71109ffa64a6dd2ac2', '', '');
+insert into coordination_operation values ('5928546450a46cde1764000000000003000000', '5928546450a46cde1764000000000003000000', 'f55e0d8be0264829', 'OPEN', -1576800000000000, '5928546450a46cde1764', 0, 0, '', '5928546450a46cde1764000000000003000000', 'sell', 'sell#1', '''saga'' \u005c \ud83d\udd11', 'Kasse S\u00fcd', 1799093436126324, 1, 30000000, '', 'seat	''saga'' \u005c \ud83d\udd11', '[{"id":"saga f\u00FCr \u754C","seat":"''saga'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+ARJjb29yZGluYXRpb24tbmFtZXMFb3JkZXI=');
+insert into coordination_operation values ('5928546450a46cde1764000000000003000001', '5928546450a46cde1764000000000003000001', 'f55e0d8be0264829', 'NESTED', -1576800000000000, '5928546450a46cde1764', 0, 0, '', '5928546450a46cde1764000000000003000001', 'reserve', 'reserve#2', '', 'Kasse S\u00fcd', 1799093436127538, 1, 30000000, '', 'seat	''saga'' \u005c \ud83d\udd11', '[{"id":"saga f\u00FCr \u754C","seat":"''saga'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+ARJjb29yZGluYXRpb24tbmFtZXMFb3JkZXI=');
+insert into coordination_operation values ('bbb2c757634a3eca8cf4000000000002000000', '70a2ef4aff0c0181b76b92678515ffe7', '9e6e4da8fd5816f1', 'OPEN', 3375894339055663, '', 1, 0, 'The rollback of "transfer" has failed: java.lang.IllegalStateException: The bank is offline for stuck', 'bbb2c757634a3eca8cf4000000000002000000', 'transfer', 'transfer:stuck', '', 'box-a', 1799093439052116, 1, 30000000, '392689b43a2e406fdecfd99de65c408a', '', '["stuck","Zo\u00EB ''\u754C''",{"cents":7}]
+BRhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqMWE4Mjc1NjU6ZDNmY2Q0YmNiMWIzYWUxNTg2NWVmNDRhZmZmODQ5N2E6EmNvb3JkaW5hdGlvbi1uYW1lcxJvcmRlcixwYXllcixhbW91bnQSY29vcmRpbmF0aW9uLW5vdGVzBSAgO2E7E2Nvb3JkaW5hdGlvbi10ZW5hbnQJU8O8ZCDwn5SRBnRlbmFudAlTw7xkIPCflJE=');
+insert into coordination_operation values ('5928546450a46cde1764000000000002000000', '7a9980a869ea4756c9b2b0b0d85cce0f', 'f55e0d8be0264829', 'OPEN', 3375894336122137, '', 1, 0, 'The rollback of "charge" has failed: java.lang.IllegalStateException: Die Bank f\u00fcr ''S\u00fcd'' ist offline', '5928546450a46cde1764000000000002000000', 'charge', 'charge:stuck f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799093436118582, 1, 30000000, '5ed1750fe791767b3a1ac004aa581012', '', '[{"id":"stuck f\u00FCr \u754C","seat":"''stuck'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6NmNkZThlNmQ2ZTE0ZWE5MmRkNzhiMzE5MDZkMjM1OWU6MGQxYjgzOWM4ZDliYjE0OWNlMDUSY29vcmRpbmF0aW9uLW5hbWVzBW9yZGVy');
+insert into coordination_operation values ('bbb2c757634a3eca8cf4000000000001000000', '7c098042d256e1b23a97d76f43c40d7d', '9e6e4da8fd5816f1', 'CLOSED', 3375979839059273, '', 0, 0, '', 'bbb2c757634a3eca8cf4000000000001000000', 'transfer', 'transfer:finished', '', 'box-a', 1799093439049544, 1, 30000000, '48cf0d47335ce5746e2618bdadd95e39', '', '');
+insert into coordination_operation values ('930ccf5b64ee6f3cd208000000000001000000', 'bfe02787029a4dea9ae7da2bf31c0954', '5a61f649835ecdcf', 'CLOSED', 3375979839712074, '', 0, 0, '', '930ccf5b64ee6f3cd208000000000001000000', 'checkout-pay', 'checkout-pay:typed', '', 'box-a', 1799093439699986, 1, 30000000, '7e030b86e659c2b7c8d41046b0bcd492', '', '');
+insert into coordination_operation values ('930ccf5b64ee6f3cd208000000000004000000', 'e9508a6f4a98a02a9d1cdc7b87cf4cf3', '5a61f649835ecdcf', 'CLOSED', 3375979839712108, '', 0, 0, '', '930ccf5b64ee6f3cd208000000000004000000', 'checkout-order', 'checkout-order:bytes', '', 'box-a', 1799093439710054, 1, 30000000, 'e014fa3e876f58919c5dfa77e02fee4a', '', '');
+insert into coordination_operation values ('930ccf5b64ee6f3cd208000000000002000000', 'eb68ca5614879e2fc7d5ebc4d567182d', '5a61f649835ecdcf', 'CLOSED', 3375979839712097, '', 0, 0, '', '930ccf5b64ee6f3cd208000000000002000000', 'checkout-order', 'checkout-order:object', '', 'box-a', 1799093439705809, 1, 30000000, 'b4674a9f81fb0ac483f56e1c3a9c7997', '', '');
+insert into coordination_operation values ('5928546450a46cde1764000000000001000000', 'fe737b934e18e113a3359fea56d67bbf', 'f55e0d8be0264829', 'CLOSED', 3375979836117540, '', 0, 0, '', '5928546450a46cde1764000000000001000000', 'charge', 'charge:finished f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799093436114839, 1, 30000000, 'cbb05cf737eb2661b7d11e01e368cc96', '', '');
+insert into coordination_operation_end values ('5928546450a46cde1764000000000001000000', 'SUCCESS', '', '[{"order":"finished f\u00FCr \u754C","number":9223372036854775807}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6ZDcxY2RmYjE4MjE1MDQzZThiYjkzZjY1YTcyNTk5Y2I6MGQxYjgzOWM4ZDliYjE0OWNlMDU=');
+insert into coordination_operation_end values ('5928546450a46cde1764000000000003000001', 'SUCCESS', '', '[{"order":"saga f\u00FCr \u754C","number":9223372036854775807}]');
+insert into coordination_operation_end values ('930ccf5b64ee6f3cd208000000000001000000', 'SUCCESS', '', '[{"status":201,"headers":{"Location":["/receipts/7"],"Link":["</orders/7>","</tickets/7>"]},"body":{"payer":"Zo\u00EB ''\u754C''","amount":12.50}}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6OGNkMWI1NDRiMDAzNmE2NzNlMTlhZGFiM2Q0MTgyYmM6');
+insert into coordination_operation_end values ('930ccf5b64ee6f3cd208000000000002000000', 'SUCCESS', '', '[{"status":202,"headers":{},"body":{"json":"{\"payer\":\"Zo\u00EB ''\u754C''\",\"amount\":12.50}","problem":null,"bytes":null}}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6MTk4YjJlNTY0OWRlNThmZWMyMjU3YjNmNmQ3Mjc4NTI6');
+insert into coordination_operation_end values ('930ccf5b64ee6f3cd208000000000003000000', 'SUCCESS', '', '[{"status":409,"headers":{},"body":{"json":null,"problem":{"detail":"Sold out","status":409,"title":"Conflict"},"bytes":null}}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6Y2VkNzljOTMyZjIyNzcwNmY2MTNiZDlmMzkzYTkyOWQ6EmNvb3JkaW5hdGlvbi1ub3Rlcwo7OzhmM2E5NDk1');
+insert into coordination_operation_end values ('930ccf5b64ee6f3cd208000000000004000000', 'SUCCESS', '', '[{"status":200,"headers":{},"body":{"json":null,"problem":null,"bytes":"AP8H"}}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6YTRjZjc2ZGI1NDRhZGYwNDE3MWZlNmEzNWNiYTUzMWU6');
+insert into coordination_operation_end values ('bbb2c757634a3eca8cf4000000000001000000', 'SUCCESS', '', '["old receipt"]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqMWE4Mjc1NjU6Y2ZkODAxYmZiOWNhYWE5NjY5Y2I5Mzk1ODg1NWY2Nzc6E2Nvb3JkaW5hdGlvbi10ZW5hbnQJU8O8ZCDwn5SR');
+insert into coordination_operation_lock values ('5928546450a46cde17640000000000030000007b653a6317257159dd661e5106a78fe8', 'f55e0d8be0264829', '7b653a6317257159dd661e5106a78fe8', '5928546450a46cde1764000000000003000000', 'seat');
+insert into coordination_operation_lock values ('5928546450a46cde17640000000000030000017b653a6317257159dd661e5106a78fe8', 'f55e0d8be0264829', '7b653a6317257159dd661e5106a78fe8', '5928546450a46cde1764000000000003000000', 'seat');
+insert into coordination_operation_lock values ('5928546450a46cde17640000000000030000027b653a6317257159dd661e5106a78fe8', 'f55e0d8be0264829', '7b653a6317257159dd661e5106a78fe8', '5928546450a46cde1764000000000003000000', 'seat');
+insert into coordination_operation_owner values ('bbb2c757634a3eca8cf4', 1799093449056152);
+insert into coordination_operation_owner values ('930ccf5b64ee6f3cd208', 1799093449699809);
+insert into coordination_operation_owner values ('5928546450a46cde1764', 3375897036124306);
+insert into coordination_job values ('29b6ae7b7b0c31becd175ee7d897226116735601139e68d1ed0e3536070da023', 'Rechnungen für 界 [''Süd'']', 1782988200004, 'job 1782986400000 1782988200002 1 false 1782988200003 1782991800004
+cursor ce83210a1 1782986400000
+duration 1
+', 'FAILED 1782986400000 CATCH_UP 1 box-a 1782988200003 0 java.lang.IllegalStateException
+SUCCEEDED 1782982800000 CATCH_UP 1 box-a 1782988200001 1 
+', 'box-office');
+insert into coordination_job values ('5e4d2b4cda55feb99e7fa9b200333f36ea45d007d7093094a9831e4b6d799f72', 'backup', 1782984600000, 'job 0 0 0 false 0 0
+cursor ce83210a1 1782981000000
+running 1782982800000 CATCH_UP 1 box-a 1782984600000 3600000 3fd25843-22e4-44f4-96c1-a06dcf109abd 1 ce83210a1
+', '', 'box-office');
+insert into coordination_job values ('248fb1fdda65211e759e8808e8481d956c2feb22a08ddce790b940a9678f51b7', 'billing', 1799093438673, 'job 0 1799093438663 0 false 1799093438651 1799093448664
+cursor c68ba56e2 1799093438649
+cursor m4ee8140 1799093438649
+cursor pZo%C3%AB+%2B+100%25+''%E7%95%8C'' 1799093438673
+paused
+duration 12
+', 'SUCCEEDED 1799093438649 MANUAL 1 box-a 1799093438651 12 
+', 'paused-job');
+insert into coordination_job values ('ffcb6cc8d2f0140cca7241af7d7c0f415dad78439ab5cd4597920430a3bff92d', 'export', 1782988200005, 'job 1782986400000 1782988200000 1 true 1782988200001 1782991800002
+cursor ce83210a1 1782986400000
+skipped SKIPPED 1782988200002 MANUAL 1 box-a 1782988200002 0   LOCK_BUSY 1
+', 'SKIPPED 1782988200002 MANUAL 1 box-a 1782988200002 0   LOCK_BUSY 1
+FAILED 1782986400000 CATCH_UP 1 box-a 1782988200001 0 java.lang.IllegalStateException S%C3%BCd:+1+%2B+1%0A=+100%25
+SUCCEEDED 1782982800000 CATCH_UP 1 box-a 1782988200000 0 
+', 'box-office');
+insert into coordination_job values ('a600ec5f3993e9db78eee2098b3b61f5dc9d9940f9178e72a86c106126d187d7', 'settlement', 1782984600002, 'job 1782982800000 0 1 false 1782984600001 1782988200002
+cursor ce83210a1 1782982800000
+crashed 1782982800000 CATCH_UP 1 box-a 1782984600001 3600000 c21426b2-5eed-4fef-ab4e-eda81f5f6f4c 1 ce83210a1
+', 'CRASHED 1782982800000 CATCH_UP 1 box-a 1782984600001 0 java.lang.IllegalStateException
+', 'box-office');
+insert into coordination_outbox_timer values ('2090b34b04070a12fe4265c2d36d6c2b', 'a22a1b0133d15a22a0b67c5a2a82ee23', 4102542245678901, '00066444153009279a721771cce4fe78', 'reminders', 'Bestellung ''界'' 🔑', '', 'BBRjb29yZGluYXRpb24tY2xhc3NlczksaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5UaW1lcnNTYW1wbGUkUmVtaW5kZXIVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQhSZW1pbmRlcg==', 'eyJzZWF0IjoiQi0xIn0=');
+insert into coordination_outbox_timer values ('d9f611c4956ac265f38d68fd9bb2cd3c', 'a22a1b0133d15a22a0b67c5a2a82ee23', 222297036285030, '00066444152ffbf699fe53bdd71ac916', 'reminders', 'due', '', 'BgdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczksaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5UaW1lcnNTYW1wbGUkUmVtaW5kZXIVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQhSZW1pbmRlcgZ0ZW5hbnQEU8O8ZA==', 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSJ9');
+insert into coordination_outbox_timer values ('61df8d235c2d68880b9dce57e0902de5', 'fef5bc309bd53b6ff34495a1bd783942', 3375900636384553, '00066444153184ae8a1858457dd575ec', 'coordination-timeouts-reservation', 'open ''界'' 🔑/Re0pIDY3e0Hy7TRt9IwOb75cad162827/1', '', '', 'MCBSZTBwSURZM2UwSHk3VFJ0OUl3T2I3NWNhZDE2MjgyNyBQVDFIIFBUMkggdHJ1ZSBvcGVuICfnlYwnIPCflJE=');
+insert into coordination_outbox_timer values ('ba92b43942259cc98d0c1900472a2bd1', 'fef5bc309bd53b6ff34495a1bd783942', 222300636383344, '0006644415317ff3af21e7333470a743', 'coordination-timeouts-reservation', 'overdue ''界'' 🔑/MP5R+fijGDn05B6jfLcNb75cad162827/1', '', '', 'MCBNUDVSK2ZpakdEbjA1QjZqZkxjTmI3NWNhZDE2MjgyNyBQVDFIIFBUMkggdHJ1ZSBvdmVyZHVlICfnlYwnIPCflJE=');
+insert into coordination_outbox_timer values ('e5f37a041ef9d64cf90d63d47368cf40', 'fef5bc309bd53b6ff34495a1bd783942', 3375897036384237, '0006644415318376b534e02bccdf31d6', 'coordination-timeouts-reservation', 'open ''界'' 🔑/Re0pIDY3e0Hy7TRt9IwOb75cad162827/0', '', '', 'MCBSZTBwSURZM2UwSHk3VFJ0OUl3T2I3NWNhZDE2MjgyNyBQVDBTIFBUMUggZmFsc2Ugb3BlbiAn55WMJyDwn5SR');
+insert into coordination_outbox_timer values ('ea73465805ad42e0589f53bb66fa15fa', 'fef5bc309bd53b6ff34495a1bd783942', 222297036383095, '0006644415317c02a2f556d941b14d40', 'coordination-timeouts-reservation', 'overdue ''界'' 🔑/MP5R+fijGDn05B6jfLcNb75cad162827/0', '', '', 'MCBNUDVSK2ZpakdEbjA1QjZqZkxjTmI3NWNhZDE2MjgyNyBQVDBTIFBUMUggZmFsc2Ugb3ZlcmR1ZSAn55WMJyDwn5SR');
