@@ -7,6 +7,6 @@ import java.time.Instant;
  *
  * @param by who has set the pause: a user, or the node id of an instance
  * @param since when it was set, according to the store's clock
- * @param isIgnored whether an instance of release 0.3, which knows no pauses, runs the job or listener anyway
+ * @param isIgnored always false, because all instances obey a pause
  */
 public record Pause(String by, Instant since, boolean isIgnored) {}

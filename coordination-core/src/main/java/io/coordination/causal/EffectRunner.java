@@ -62,15 +62,13 @@ final class EffectRunner implements BroadcastEffects {
 
     @Override
     public void send(ProcessId to, SyncMessage message) {
-        stepper.afterwards(() -> {
-            sendNow(to, encode(message, readsHeaders(to)));
-        });
+        stepper.afterwards(() -> sendNow(to, encode(message)));
     }
 
     @Override
     public void send(ProcessId to, StopNotice notice) {
         stepper.afterwards(() -> {
-            if (channel != null && channel.hasReceiver(to.nodeId(), StopNotice.DESTINATION)) {
+            if (channel != null) {
                 channel.send(to.nodeId(), Lane.DATA, StopNotice.DESTINATION, notice.write());
             }
         });
@@ -79,11 +77,9 @@ final class EffectRunner implements BroadcastEffects {
     @Override
     public void publish(List<ProcessId> to, Published message) {
         stepper.afterwards(() -> {
-            Body body = encode(message, true);
+            Body body = encode(message);
             for (ProcessId process : to) {
-                if (!sendNow(
-                        process,
-                        message.headers().isEmpty() || readsHeaders(process) ? body : encode(message, false))) {
+                if (!sendNow(process, body)) {
                     stepper.act(now -> broadcast.transmitter.onRefused(
                             process, message.id().number(), now));
                 }
@@ -98,7 +94,7 @@ final class EffectRunner implements BroadcastEffects {
             List<Published> batch = stepper.take(now -> broadcast.transmitter.nextBatch(to));
             while (!batch.isEmpty()) {
                 int sent = 0;
-                while (sent < batch.size() && sendNow(to, encode(batch.get(sent), readsHeaders(to)))) {
+                while (sent < batch.size() && sendNow(to, encode(batch.get(sent)))) {
                     sent++;
                 }
                 long last = sent == 0 ? 0 : batch.get(sent - 1).id().number();
@@ -111,27 +107,20 @@ final class EffectRunner implements BroadcastEffects {
         });
     }
 
-    /** Release 0.3 rejects a message with headers. */
-    private boolean readsHeaders(ProcessId process) {
-        return channel != null && channel.hasReceiver(process.nodeId(), MessageReceiver.HEADERS_SUPPORT);
-    }
-
-    private Body encode(SyncMessage message, boolean mayHaveHeaders) {
+    private Body encode(SyncMessage message) {
         if (!(message instanceof Published published) || published.headers().isEmpty()) {
             return SyncWriter.write(self, message);
         }
-        if (mayHaveHeaders) {
-            try {
-                return SyncWriter.write(self, published);
-            } catch (IllegalArgumentException tooLong) {
-                log.warn(
-                        "The message {} is sent without its headers. With them and with its {} dependencies on other"
-                                + " instances, it exceeds 64 KiB. Publish smaller payloads.",
-                        published.id(),
-                        published.dependencies().size());
-            }
+        try {
+            return SyncWriter.write(self, published);
+        } catch (IllegalArgumentException tooLong) {
+            log.warn(
+                    "The message {} is sent without its headers. With them and with its {} dependencies on other"
+                            + " instances, it exceeds 64 KiB. Publish smaller payloads.",
+                    published.id(),
+                    published.dependencies().size());
+            return SyncWriter.write(self, published.withHeaders(Headers.NONE));
         }
-        return SyncWriter.write(self, published.withHeaders(Headers.NONE));
     }
 
     private boolean sendNow(ProcessId to, Body body) {

@@ -15,7 +15,7 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
 
     static final Destination DESTINATION = new Destination("messages");
 
-    /** An instance registers a receiver for this destination to show that it reads messages with headers. */
+    /** Release 0.6 sends headers only to instances that have a receiver for this destination. */
     static final Destination HEADERS_SUPPORT = new Destination("message-headers");
 
     @Override

@@ -260,7 +260,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void onMemberChanged(MemberChange change) {
         ProcessId unlinked = change.unlinked();
         ProcessId linked = change.linked();
-        // The process's stop notice or leave announcement may be lost, and releases 0.1 and 0.2 send no stop notice
+        // The process's stop notice or leave announcement may be lost
         ProcessId stopped = change.stopped();
         stepper.act(now -> {
             if (isStarted && unlinked != null) {

@@ -8,8 +8,7 @@ import io.coordination.channel.WireWriter;
 
 /**
  * A message about processes that stopped normally and for which messages are still retained. It may be lost, duplicated
- * or reordered. It has its own destination, because releases 0.1 and 0.2 log a warning for a {@link SyncMessage} of an
- * unknown kind.
+ * or reordered.
  */
 sealed interface StopNotice {
 

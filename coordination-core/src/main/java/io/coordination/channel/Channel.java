@@ -27,8 +27,7 @@ public interface Channel {
 
     /**
      * {@return whether a linked instance had a receiver for a destination when its link opened} An instance logs a
-     * warning if it has no receiver for a message. Releases 0.1 and 0.2 do not announce their receivers, so use this
-     * method only for destinations that those releases do not have. The default implementation returns true.
+     * warning if it has no receiver for a message. The default implementation returns true.
      */
     default boolean hasReceiver(String node, Destination destination) {
         return true;

@@ -20,16 +20,15 @@ public sealed interface Encryption {
     record Tls(TlsPeer peer) implements Encryption {}
 
     /**
-     * The cipher of release 0.2, for an instance running that release. The link is refused if the remote end announces
-     * TLS support.
+     * An instance of release 0.2, with which no link is established.
      *
-     * @param needsCertificates whether the link must use a connection with mutual TLS
+     * @param needsCertificates has no effect
      * @hidden
      */
     record Legacy(boolean needsCertificates) implements Encryption {}
 
     /**
-     * The cipher of release 0.2, for a program that creates its own contacts and secrets.
+     * AES-GCM without TLS, for a program that creates its own contacts and secrets.
      *
      * @hidden
      */

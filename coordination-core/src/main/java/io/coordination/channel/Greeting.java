@@ -30,7 +30,6 @@ public record Greeting(SortedMap<String, String> fields) {
     static final String TO = "to";
     static final String RANK = "rank";
     static final String RECEIVERS = "receivers";
-    static final String TLS = "tls";
 
     public Greeting {
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));

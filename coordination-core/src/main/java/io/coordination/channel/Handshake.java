@@ -80,7 +80,7 @@ final class Handshake {
                     "it is " + remoteProcess().nodeId() + " and not " + expectedNodeId
                             + ". Give each instance its own address in coordination.peers.members.");
         }
-        verifyContact(acceptorGreeting);
+        verifyContact();
         verifyClock(acceptorGreeting, helloSentAt, now);
         return new Frame.Proof(proof(Role.DIALER));
     }
@@ -114,7 +114,7 @@ final class Handshake {
         }
         rank = hello.getRequired(Greeting.RANK, Integer::valueOf);
         resolveContact(remoteProcess());
-        verifyContact(hello);
+        verifyContact();
     }
 
     private void resolveContact(ProcessId remoteProcess) throws LinkRefusedException {
@@ -123,34 +123,19 @@ final class Handshake {
             throw LinkRefusedException.temporary(local.self() + " has not found " + remoteProcess + " in its store.");
         } else if (found.encryption() instanceof Encryption.Impossible impossible) {
             throw new LinkRefusedException(Cause.SECRET, impossible.reason());
-        } else if (found.encryption() instanceof Encryption.Legacy legacy
-                && legacy.needsCertificates()
-                && !hasCertificate) {
-            throw new LinkRefusedException(
-                    Cause.SECRET,
-                    "version 0.2 presents its certificate only on direct links with"
-                            + " coordination.peers.ssl.bundle. Set coordination.peers.ssl.legacy-cipher=true"
-                            + " during the update.");
+        } else if (found.encryption() instanceof Encryption.Legacy) {
+            throw new LinkRefusedException(Cause.VERSION, "it runs release 0.2. Update one release at a time.");
         }
         contact = found;
         secret = found.secret();
     }
 
     /** Refuses a greeting that contradicts the registration of the remote end. */
-    private void verifyContact(Greeting remoteGreeting) throws LinkRefusedException {
+    private void verifyContact() throws LinkRefusedException {
         if (contact != null && !contact.process().equals(remoteProcess())) {
             throw new LinkRefusedException(
                     Cause.IDENTITY, "it is " + remoteProcess() + " and not " + contact.process() + ".");
-        } else if (isLegacy() && remoteGreeting.fields().containsKey(Greeting.TLS)) {
-            throw new LinkRefusedException(
-                    Cause.SECRET,
-                    "it supports TLS, but its registration has no TLS key."
-                            + " Find out who changed the registration in the store.");
         }
-    }
-
-    private boolean isLegacy() {
-        return contact != null && contact.encryption() instanceof Encryption.Legacy;
     }
 
     /** Returns the cipher to use after the hello. */
@@ -215,11 +200,6 @@ final class Handshake {
                             .sorted()
                             .limit(MAXIMUM_RECEIVERS)
                             .collect(Collectors.joining(",")));
-        }
-        if (isLegacy()) {
-            // Release 0.2 ignores this field. The proofs cover it, so two newer instances detect a downgrade to the
-            // legacy cipher.
-            fields.put(Greeting.TLS, "1.3");
         }
         Route route = local.route();
         if (route != null) {

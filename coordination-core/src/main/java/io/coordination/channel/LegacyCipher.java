@@ -11,9 +11,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The cipher from release 0.2, needed for links to instances of that release during a rolling update. It encrypts
- * message bodies with AES-GCM and leaves all other frames unprotected. The nonce is a message counter, so the receiver
- * detects a message that was modified, replayed or omitted.
+ * The cipher of {@link Encryption.SharedSecret}, for a program that creates its own contacts. It encrypts message
+ * bodies with AES-GCM and leaves all other frames unprotected. The nonce is a message counter, so the receiver detects
+ * a message that was modified, replayed or omitted.
  */
 final class LegacyCipher implements LinkCipher {
     private static final int TAG_BYTES = 16;

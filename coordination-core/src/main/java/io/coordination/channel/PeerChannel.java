@@ -178,6 +178,20 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return link != null && link.receivers.contains(destination.name());
     }
 
+    /**
+     * {@return whether a linked instance is known to run release 0.3 or older} Releases 0.1 and 0.2 announce no
+     * receivers, and 0.3 receives messages without headers. Later releases all greet alike.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isTooOld(String node) {
+        LinkRunner link = membership.link(node);
+        return link != null
+                && (link.receivers.equals(List.of(""))
+                        || (link.receivers.contains("messages") && !link.receivers.contains("message-headers")));
+    }
+
     @Override
     public Subscription watch(Consumer<? super MemberChange> watcher) {
         watchers.add(watcher);

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +33,6 @@ final class Contacts {
     final String ownDetails;
     final List<URI> ownAddresses;
     private final ProcessKey key;
-    private final Optional<LegacyKeys> legacyKeys;
     private final DirectTransport directTransport;
     private final LinkSecurity security;
 
@@ -45,10 +43,8 @@ final class Contacts {
         this.key = key;
         this.directTransport = directTransport;
         this.security = security;
-        legacyKeys = security.legacyRejectionReason() == null ? LegacyKeys.generate() : Optional.empty();
-        String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(RegistrationDetails.NO_KEY);
         ownAddresses = directTransport.addresses();
-        ownDetails = new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, ownAddresses).toText();
+        ownDetails = new RegistrationDetails(key.fingerprint(), mailbox, ownAddresses).toText();
     }
 
     List<Contact> resolve(Collection<Registry.Entry> entries) {
@@ -64,11 +60,7 @@ final class Contacts {
     private Contact read(Registration registration) {
         ProcessId process = registration.process();
         try {
-            RegistrationDetails details = RegistrationDetails.parse(registration.details());
-            String fingerprint = details.fingerprint();
-            return fingerprint != null
-                    ? createTlsContact(process, details, fingerprint)
-                    : createLegacyContact(process, details);
+            return createContact(process, RegistrationDetails.parse(registration.details()));
         } catch (GeneralSecurityException | RuntimeException unusable) {
             return createUnlinkableContact(
                     process,
@@ -76,30 +68,13 @@ final class Contacts {
         }
     }
 
-    private Contact createTlsContact(ProcessId process, RegistrationDetails details, String fingerprint)
-            throws GeneralSecurityException {
+    private Contact createContact(ProcessId process, RegistrationDetails details) throws GeneralSecurityException {
+        String fingerprint = details.fingerprint();
         // Including both keys prevents a man in the middle from relaying the proofs of the operator's secret
         String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
         Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));
         Encryption tls = new Encryption.Tls(key.forPeer(fingerprint, security.sslEngineFactory()));
         return new Contact(process, addresses(details), secret, tls);
-    }
-
-    private Contact createLegacyContact(ProcessId process, RegistrationDetails details)
-            throws GeneralSecurityException {
-        if (legacyKeys.isEmpty()) {
-            return createUnlinkableContact(
-                    process,
-                    process + " runs release 0.2, which has no TLS. "
-                            + Objects.requireNonNullElse(
-                                    security.legacyRejectionReason(),
-                                    "Its cipher needs X25519, which this Java runtime lacks. Update it."));
-        }
-        return new Contact(
-                process,
-                addresses(details),
-                legacyKeys.get().deriveSharedSecret(details.legacyKey()),
-                new Encryption.Legacy(security.isCertificateRequiredForLegacyCipher()));
     }
 
     private List<URI> addresses(RegistrationDetails details) {

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret a secret that the other instance must also know; {@code null} for none
  * @param sslEngineFactory creates engines that present this process's certificate and verify the other instance's;
  *     {@code null} for none
- * @param legacyCipher whether this process links with instances of release 0.2; {@code null} to do so if they meet the
- *     other requirements
+ * @param legacyCipher has no effect
  * @hidden
  */
 @Internal
@@ -23,21 +22,6 @@ public record LinkSecurity(
 
     /** Allows every registered instance to link. */
     public static final LinkSecurity DEFAULT = new LinkSecurity(null, null, null);
-
-    /** Returns the reason why links with instances of release 0.2 are rejected, or null if they are allowed. */
-    @Nullable
-    String legacyRejectionReason() {
-        if (legacyCipher == null) {
-            return secret == null
-                    ? null
-                    : "Release 0.2 ignores coordination.peers.secret. Set coordination.peers.ssl.legacy-cipher=true during the update.";
-        }
-        return legacyCipher ? null : "Update it, or remove coordination.peers.ssl.legacy-cipher=false.";
-    }
-
-    boolean isCertificateRequiredForLegacyCipher() {
-        return sslEngineFactory != null && legacyCipher == null;
-    }
 
     /** Returns only the type name, so that the secret is never logged. */
     @Override

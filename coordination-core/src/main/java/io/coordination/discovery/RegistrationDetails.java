@@ -5,20 +5,16 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The details of a registration; see {@code tests/compatibility/FORMATS.md}. Release 0.2 treats every field after the mailbox as an
- * address, but ignores URI fragments. The fingerprint is therefore stored as the fragment of the first address.
+ * The details of a registration; see {@code tests/compatibility/FORMATS.md}.
  *
- * @param legacyKey the key for the cipher of release 0.2; {@link #NO_KEY} if the process does not use that cipher
- * @param fingerprint the fingerprint of the TLS key; null for an instance of release 0.2
+ * @param fingerprint the fingerprint of the TLS key, which is stored as the fragment of the first address
  * @param addresses the addresses for direct links
  */
-record RegistrationDetails(String legacyKey, @Nullable String fingerprint, String mailbox, List<URI> addresses) {
-    static final String NO_KEY = "-";
-
+record RegistrationDetails(String fingerprint, String mailbox, List<URI> addresses) {
     private static final String VERSION = "1";
+    private static final String UNUSED_FIELD = "-";
     private static final int MAX_LENGTH = 512;
     private static final int MAX_ADDRESSES = 16;
     private static final int FIRST_ADDRESS_INDEX = 3;
@@ -38,18 +34,15 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
                 "It must have version " + VERSION + ".");
         require(MAILBOX_PATTERN.matcher(fields.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
         List<String> addresses = new ArrayList<>(fields.subList(FIRST_ADDRESS_INDEX, fields.size()));
-        String fingerprint = null;
         var fingerprintMatcher = FINGERPRINT_PATTERN.matcher(addresses.isEmpty() ? "" : addresses.get(0));
-        if (fingerprintMatcher.matches()) {
-            addresses.set(0, fingerprintMatcher.group(1));
-            fingerprint = fingerprintMatcher.group(2);
-        }
+        require(fingerprintMatcher.matches(), "It must have a TLS key. An instance of release 0.2 has none.");
+        addresses.set(0, fingerprintMatcher.group(1));
         List<URI> directAddresses = addresses.stream()
                 .map(URI::create)
                 .filter(address -> !Contact.STORE.equals(address.getScheme()))
                 .limit(MAX_ADDRESSES)
                 .toList();
-        return new RegistrationDetails(fields.get(1), fingerprint, fields.get(2), directAddresses);
+        return new RegistrationDetails(fingerprintMatcher.group(2), fields.get(2), directAddresses);
     }
 
     private static void require(boolean condition, String message) {
@@ -63,7 +56,7 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
     }
 
     String toText() {
-        List<String> fields = new ArrayList<>(List.of(VERSION, legacyKey, mailbox));
+        List<String> fields = new ArrayList<>(List.of(VERSION, UNUSED_FIELD, mailbox));
         (addresses.isEmpty() ? List.of(addressInStore()) : addresses)
                 .forEach(address -> fields.add(address.toASCIIString()));
         fields.set(FIRST_ADDRESS_INDEX, fields.get(FIRST_ADDRESS_INDEX) + "#tls=" + fingerprint);

@@ -18,7 +18,7 @@ import java.util.UUID;
 /**
  * Subscribes to the broadcast of a durable topic on behalf of its listeners, which read the log. Most senders have
  * already written their messages to the log. This handler copies the messages of the other senders into it: instances
- * of release 0.2, and instances that lack the tables or use another database.
+ * that lack the tables or use another database.
  */
 final class BroadcastImporter implements MessageHandler<Envelope> {
 

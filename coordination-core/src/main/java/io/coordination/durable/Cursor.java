@@ -39,7 +39,7 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
         WORKER,
         /** The pause of a listener. Its node is who has set it, and its time is when. */
         PAUSE,
-        /** One instance that obeys pauses, as those of release 0.3 do not. Its listener is empty. */
+        /** One instance, with an empty listener. Release 0.6 pauses a listener only if its instances have one. */
         PAUSABLE
     }
 
@@ -53,7 +53,7 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
         return kind == Kind.READER || kind == Kind.WORKER;
     }
 
-    /** {@return whether release 0.3 must not see this cursor, because it does not know its kind} */
+    /** {@return whether this cursor is stored apart from the positions, in the scope of pauses} */
     public boolean isAboutPauses() {
         return kind == Kind.PAUSE || kind == Kind.PAUSABLE;
     }

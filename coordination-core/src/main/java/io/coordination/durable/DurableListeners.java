@@ -64,7 +64,6 @@ public interface DurableListeners {
      *
      * @param by who sets the pause, such as a user
      * @throws IllegalArgumentException if no durable topic has a listener with this name
-     * @throws IllegalStateException if an instance of release 0.3 has the listener, and would ignore the pause
      */
     default void pause(String listener, String by) {
         throw new UnsupportedOperationException(getClass().getName() + " does not delegate pause.");

@@ -178,12 +178,7 @@ final class DurableTopic {
      */
     private long advanceStart(TopicProgress snapshot, long instanceTimeout) {
         boolean hasMessagesWithoutListener = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
-        // An instance running release 0.2 may have listeners, which must not receive these messages again after the
-        // upgrade
-        boolean isDeliveredByBroadcast = hasMessagesWithoutListener && links.hasInstanceOfEarlierRelease();
-        long expiredUpTo = isDeliveredByBroadcast
-                ? snapshot.head()
-                : hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;
+        long expiredUpTo = hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;
         if (Retention.cleanUp(snapshot, instanceTimeout, expiredUpTo).equals(Changes.NONE)) {
             return 0;
         }
@@ -195,7 +190,7 @@ final class DurableTopic {
                 .mapToLong(Cursor::position)
                 .max()
                 .orElse(0);
-        if (hasMessagesWithoutListener && !isDeliveredByBroadcast && start > 0) {
+        if (hasMessagesWithoutListener && start > 0) {
             log.warn(
                     "Messages of the durable topic \"{}\" are deleted unhandled, because no listener"
                             + " was registered for it within {}. Start an instance with a listener, or raise"

@@ -316,7 +316,7 @@ final class InstanceListener<T> implements LogListener {
             invoker.call(message);
             return true;
         }
-        // This instance may already have recorded a message from release 0.2 in its inbox, under the message's own id
+        // This instance may already have recorded a broadcast message in its inbox, under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
         MessageId id = hasOwnId ? entry.id() : new MessageId(currentStartPoint.sender(), entry.position());
         return inbox.handleOnce(invoker.name.name(), id, invoker.toInvocation(entry, () -> invoker.call(message)));

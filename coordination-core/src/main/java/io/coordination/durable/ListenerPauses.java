@@ -18,10 +18,8 @@ record ListenerPauses(LocalTopics topics) {
                 .limit(MAX_USER_LENGTH)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-        List<TopicProgress> listenersTopics = findTopics(listener);
-        listenersTopics.forEach(progress -> requireObeyed(progress, listener));
         AtomicBoolean isRunning = new AtomicBoolean();
-        for (TopicProgress snapshot : listenersTopics) {
+        for (TopicProgress snapshot : findTopics(listener)) {
             topics.context.store().cursors().change(snapshot.topic(), progress -> {
                 isRunning.compareAndSet(
                         false, !progress.findRunningInstances(listener).isEmpty());
@@ -33,14 +31,6 @@ record ListenerPauses(LocalTopics topics) {
             });
         }
         return isRunning.get();
-    }
-
-    private static void requireObeyed(TopicProgress progress, String listener) {
-        List<String> nodes = progress.findNodesIgnoringPauses(listener);
-        if (!nodes.isEmpty()) {
-            throw new IllegalStateException("The listener \"" + listener + "\" is not paused, because release 0.3 on "
-                    + LogText.of(nodes.toString()) + " would ignore the pause. Update or stop these instances first.");
-        }
     }
 
     void resume(String listener) {

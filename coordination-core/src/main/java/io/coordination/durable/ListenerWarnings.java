@@ -32,7 +32,7 @@ final class ListenerWarnings {
         Pause pause = progress.findPause(name.name()).orElse(null);
         if (!Objects.equals(pause, knownPause)) {
             knownPause = pause;
-            logChange(pause, progress);
+            logChange(pause);
         }
         if (pause != null || handledPosition(progress) >= Math.min(awaitedPosition, progress.head())) {
             awaitedPosition = progress.head();
@@ -55,14 +55,9 @@ final class ListenerWarnings {
                 .orElse(progress.head());
     }
 
-    private void logChange(@Nullable Pause pause, TopicProgress progress) {
+    private void logChange(@Nullable Pause pause) {
         if (pause == null) {
             log.info("The listener \"{}\" is no longer paused.", name.name());
-        } else if (pause.isIgnored()) {
-            log.warn(
-                    "The listener \"{}\" is paused, but release 0.3 on {} runs it anyway. Update or stop these instances.",
-                    name.name(),
-                    progress.findNodesIgnoringPauses(name.name()));
         } else {
             log.info(
                     "The listener \"{}\" was paused by {} at {}. Its messages wait.",

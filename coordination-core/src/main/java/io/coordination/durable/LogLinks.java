@@ -14,9 +14,6 @@ final class LogLinks {
 
     private static final Destination WAKE_UPS = new Destination("durable-topics");
 
-    /** All releases receive on this destination, but releases 0.1 and 0.2 do not advertise it. */
-    private static final Destination MESSAGES = new Destination("messages");
-
     private final @Nullable Channel channel;
 
     LogLinks(@Nullable Channel channel) {
@@ -47,17 +44,9 @@ final class LogLinks {
 
     /** Whether any linked instance receives durable messages only through the broadcast. */
     boolean hasInstanceWithoutLog() {
-        return hasInstanceWithoutReceiver(WAKE_UPS);
-    }
-
-    boolean hasInstanceOfEarlierRelease() {
-        return hasInstanceWithoutReceiver(MESSAGES);
-    }
-
-    private boolean hasInstanceWithoutReceiver(Destination destination) {
         Channel links = channel;
         return links != null
                 && links.members().stream()
-                        .anyMatch(member -> member.linked() != null && !links.hasReceiver(member.node(), destination));
+                        .anyMatch(member -> member.linked() != null && !links.hasReceiver(member.node(), WAKE_UPS));
     }
 }

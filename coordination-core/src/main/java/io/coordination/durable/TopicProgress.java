@@ -8,9 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * A snapshot of the cursors (stored log positions) of one topic.
@@ -102,23 +100,7 @@ public record TopicProgress(
 
     Optional<Pause> findPause(String listener) {
         return findPauseCursor(listener)
-                .map(cursor -> new Pause(
-                        cursor.node(),
-                        Instant.EPOCH.plus(cursor.seenAt(), ChronoUnit.MICROS),
-                        !findNodesIgnoringPauses(listener).isEmpty()));
-    }
-
-    /** Returns the node ids of the running instances of release 0.3 that have the listener. */
-    List<String> findNodesIgnoringPauses(String listener) {
-        Set<String> obeying = cursors.stream()
-                .filter(cursor -> cursor.kind() == Kind.PAUSABLE && isRunning(cursor))
-                .map(Cursor::node)
-                .collect(Collectors.toSet());
-        return findRunningInstances(listener).stream()
-                .map(Cursor::node)
-                .filter(node -> !obeying.contains(node))
-                .sorted()
-                .toList();
+                .map(cursor -> new Pause(cursor.node(), Instant.EPOCH.plus(cursor.seenAt(), ChronoUnit.MICROS), false));
     }
 
     PendingWork pendingWorkOf(String listener) {

@@ -24,8 +24,7 @@ import org.slf4j.Logger;
  * The storage format of states and histories: lines of space-separated ASCII fields, with times and durations in
  * milliseconds. A later release may add lines, and may append fields to a line.
  *
- * <p>Release 0.3 drops unknown lines when it writes a state, but keeps unknown cursors. So a pause is stored as a
- * cursor and as a line. The cursor preserves the pause, and a missing line shows that release 0.3 has ignored it.
+ * <p>A pause is stored as a cursor. Release 0.6 reports it as ignored unless the state also has the line "paused".
  */
 final class JobFormat {
 
@@ -62,7 +61,7 @@ final class JobFormat {
         Pause pause = notes.pause();
         if (pause != null) {
             text.append(line("cursor", PAUSE_CURSOR + encode(pause.by(), MAX_USER_LENGTH), pause.since()));
-            text.append(pause.isIgnored() ? "" : line("paused"));
+            text.append(line("paused"));
         }
         if (!notes.lastDuration().isZero()) {
             text.append(line("duration", notes.lastDuration().toMillis()));
@@ -95,7 +94,7 @@ final class JobFormat {
         for (String[] fields : lines.getOrDefault("cursor", List.of())) {
             if (fields[1].startsWith(PAUSE_CURSOR)) {
                 String by = decode(fields[1].substring(PAUSE_CURSOR.length()));
-                pause = new Pause(by, parseTime(fields[2]), !lines.containsKey("paused"));
+                pause = new Pause(by, parseTime(fields[2]), false);
             } else {
                 cursors.put(fields[1], parseTime(fields[2]));
             }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a job's state that release 0.3 does not know.
+ * The part of a job's state that operators see: its pause, its usual duration and its skipped ticks.
  *
  * @param lastDuration the duration of the last successful run
  * @param lastSkip the latest ticks that were skipped unintentionally

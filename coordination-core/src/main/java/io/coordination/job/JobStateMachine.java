@@ -143,7 +143,6 @@ final class JobStateMachine {
         view.onRead(row, now);
         standby.onRead(view.state(), localRun != null);
         timetable.capMissedUntil(now.time());
-        warnings.checkPause(name(), view.state());
         isFresh = true;
         isStoreUnavailable = false;
         skippedTicks.onVersionStored(row == null ? 0 : row.version());

@@ -1,6 +1,5 @@
 package io.coordination.job;
 
-import io.coordination.Pause;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
@@ -18,7 +17,6 @@ final class JobWarnings {
     private final WarningLimit warning = new WarningLimit();
     private long unreportedTicks;
     private boolean wasOverdue;
-    private boolean wasIgnored;
     private @Nullable Claim longRun;
 
     void onSkipped(String job, JobTick first, JobRun.Skip skip, ClockReading now) {
@@ -61,17 +59,6 @@ final class JobWarnings {
                     job);
         }
         wasOverdue = isOverdue;
-    }
-
-    void checkPause(String job, JobState state) {
-        Pause pause = state.notes().pause();
-        boolean isIgnored = pause != null && pause.isIgnored();
-        if (isIgnored && !wasIgnored) {
-            log.warn(
-                    "The job {} is paused, but an instance of release 0.3 runs it anyway. Update or stop that instance.",
-                    job);
-        }
-        wasIgnored = isIgnored;
     }
 
     void checkDuration(String job, JobState state, Claim localClaim, ClockReading now) {

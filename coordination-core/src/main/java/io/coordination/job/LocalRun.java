@@ -66,10 +66,7 @@ final class LocalRun {
         return hasEnded;
     }
 
-    /**
-     * Whether a busy lock causes the tick to be skipped. The lock may be held by an instance of release 0.2 that is
-     * running the same tick.
-     */
+    /** Whether a busy lock causes the tick to be skipped. */
     boolean isSkippedByBusyLock(JobState state, ClockReading now) {
         JobTick tick = claim.tick();
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {

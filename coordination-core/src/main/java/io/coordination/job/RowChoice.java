@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 
 /**
  * Finds a job's row, so that the job keeps its name, its ticks and its pause when a version of the application adds or
- * removes another method with the same lock. Each method leaves its mark in its row, as a cursor, which release 0.3
- * keeps. A row without marks is recognized by its schedules. Performs no I/O and is not thread-safe.
+ * removes another method with the same lock. Each method leaves its mark in its row, as a cursor. A row without marks
+ * is recognized by its schedules. Performs no I/O and is not thread-safe.
  */
 final class RowChoice {
 

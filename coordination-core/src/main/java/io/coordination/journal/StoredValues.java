@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments or the result of a step, as the journal stores them: a JSON array, and headers on a second line.
- * Release 0.3 stops reading at the end of the array.
  *
  * @param json empty if no values are stored
  */
@@ -28,7 +27,7 @@ record StoredValues(String json, Headers headers) {
     /** The header with the tenant of a call that has an id. It is missing if the application had no propagator. */
     private static final String TENANT = Headers.OWN_PREFIX + "tenant";
 
-    /** This header is present if the array is only there for release 0.3. */
+    /** This header is present if the array is only a placeholder. */
     private static final String NO_VALUES = Headers.OWN_PREFIX + "empty";
 
     private static final int MAX_DISPLAYED = 1_000;

@@ -69,25 +69,17 @@ final class Confirmations {
         }
     }
 
-    /**
-     * Handles a response from a voter. Any response shows that the voter is reachable again, but a voter that has never
-     * confirmed a release still counts as unresponsive until it confirms one or restarts.
-     */
+    /** Handles a response from a voter. Any response shows that the voter is reachable again. */
     void onResponse(ProcessId from, OfVoter response) {
         KnownVoter voter = voters.get(from.nodeId());
         if (voter == null || from.incarnation() < voter.incarnation) {
             return;
         }
-        if (from.incarnation() > voter.incarnation) {
-            voter.incarnation = from.incarnation();
-            voter.hasConfirmed = false;
-            voter.isUnresponsive = false;
-        }
+        voter.incarnation = from.incarnation();
+        voter.isUnresponsive = false;
         if (response.confirmsFree()) {
-            voter.hasConfirmed = true;
             confirm(from.nodeId(), response.echo());
         }
-        voter.isUnresponsive &= !voter.hasConfirmed;
     }
 
     /** Called when the {@code Free} with this stamp could not be sent to the voter. */
@@ -165,9 +157,6 @@ final class Confirmations {
     private static final class KnownVoter {
 
         long incarnation = Long.MIN_VALUE;
-
-        /** Whether the voter has ever confirmed a release. Voters that run version 0.1 or 0.2 never do. */
-        boolean hasConfirmed;
 
         /** Whether a release has timed out on this voter. Later releases do not wait for it. */
         boolean isUnresponsive;

@@ -110,8 +110,7 @@ public sealed interface PeerMessage {
      * The requested fencing token base is not above the voter's {@linkplain Standing#floor() floor}. The requester must
      * retry with a higher base and the same ticket.
      *
-     * <p>With a floor of 0, which is below every base, this message confirms a {@link Free}. Releases 0.1 and 0.2
-     * ignore a {@code Stale} that echoes a {@code Free}, but would report a new kind of message as malformed.
+     * <p>With a floor of 0, which is below every base, this message confirms a {@link Free}.
      *
      * @hidden
      */

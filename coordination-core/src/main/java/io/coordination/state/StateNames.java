@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * The names by which stores and other instances identify the states of a definition.
  *
  * <p>A value's name is its name in source code. Its {@code toString} may return a label, which can depend on the
- * language and be shared by two states. Instances running release 0.1 compare labels, and that release's tables have no
- * column for names. The label is therefore stored, and the id of each write ends with a digest of the state's name. Ids
- * written by release 0.1 have no digest, so the label is used instead.
+ * language and be shared by two states. The released table has no column for names. The label is therefore
+ * stored, and the id of each write ends with a digest of the state's name. Ids written by release 0.1 have no digest,
+ * so the label is used instead.
  */
 final class StateNames<S> {
 

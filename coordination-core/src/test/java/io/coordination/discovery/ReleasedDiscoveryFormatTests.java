@@ -16,22 +16,17 @@ import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.tls.ProcessKey;
 import java.net.URI;
-import java.security.KeyFactory;
-import java.security.spec.NamedParameterSpec;
-import java.security.spec.X509EncodedKeySpec;
-import java.security.spec.XECPrivateKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import javax.crypto.KeyAgreement;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the registrations and packets that instances of releases 0.2 and 0.3 write to the store. These formats must never
+ * Tests the registrations and packets that released instances write to the store. These formats must never
  * change.
  */
 class ReleasedDiscoveryFormatTests {
@@ -39,9 +34,6 @@ class ReleasedDiscoveryFormatTests {
     private static final String LOCAL_ADDRESS = "a".repeat(32);
     private static final String REMOTE_ADDRESS = "b".repeat(32);
     private static final URI ADDRESS = URI.create("ws://[::1]:4711");
-
-    /** The second key pair of RFC 7748, section 6.1. */
-    private static final String PRIVATE_KEY = "5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb";
 
     private static final String PUBLIC_KEY = "MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08=";
 
@@ -65,42 +57,21 @@ class ReleasedDiscoveryFormatTests {
     private final SingleAddressTransport directTransport = new SingleAddressTransport();
 
     @Test
-    void bothInstancesDeriveTheSameSecret() throws Exception {
+    void ownRegistrationHasReleasedFormat() throws Exception {
         Contacts contacts = new Contacts(new ProcessKey(), LOCAL_ADDRESS, directTransport, LinkSecurity.DEFAULT);
-        ProcessId other = new ProcessId("box-b", 1);
-        String ownKey = contacts.ownDetails.split(" ")[1];
-        KeyFactory keyFactory = KeyFactory.getInstance("X25519");
-        KeyAgreement remoteAgreement = KeyAgreement.getInstance("X25519");
-        remoteAgreement.init(keyFactory.generatePrivate(
-                new XECPrivateKeySpec(NamedParameterSpec.X25519, HexFormat.of().parseHex(PRIVATE_KEY))));
-        remoteAgreement.doPhase(
-                keyFactory.generatePublic(
-                        new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))),
-                true);
-        Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
-
-        List<Contact> resolvedContacts = contacts.resolve(
-                List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + REMOTE_ADDRESS + " " + ADDRESS, 0, 1)));
 
         assertThat(contacts.ownDetails)
-                .as("release 0.2 ignores the fragment of an address")
-                .matches(Pattern.quote("1 " + ownKey + " " + LOCAL_ADDRESS + " " + ADDRESS) + "#tls=[\\w-]{43}");
-        assertThat(resolvedContacts)
-                .usingRecursiveComparison()
-                .isEqualTo(List.of(new Contact(
-                        other,
-                        List.of(ADDRESS, URI.create("store:" + REMOTE_ADDRESS)),
-                        secret,
-                        new Encryption.Legacy(false))));
+                .matches(Pattern.quote("1 - " + LOCAL_ADDRESS + " " + ADDRESS) + "#tls=[\\w-]{43}");
     }
 
-    @Test
-    void registrationOfRelease03SelectsTls() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"-", PUBLIC_KEY})
+    void releasedRegistrationSelectsTls(String unusedKey) throws Exception {
         ProcessKey key = new ProcessKey();
         Contacts contacts = new Contacts(key, LOCAL_ADDRESS, directTransport, LinkSecurity.DEFAULT);
         // No fingerprint sorts before this one
         String fingerprint = "-".repeat(43);
-        String details = "1 - " + REMOTE_ADDRESS + " " + ADDRESS + "#tls=" + fingerprint;
+        String details = "1 " + unusedKey + " " + REMOTE_ADDRESS + " " + ADDRESS + "#tls=" + fingerprint;
 
         Contact contact = contacts.resolve(List.of(new Registry.Entry(new ProcessId("box-b", 1), details, 0, 1)))
                 .get(0);
@@ -130,7 +101,7 @@ class ReleasedDiscoveryFormatTests {
         }
 
         assertThat(sent)
-                .as("the sent packets must be readable by release 0.2")
+                .as("the sent packets must be readable by released instances")
                 .containsExactly(
                         LOCAL_ADDRESS + " " + pipe + " 0 last " + FRAME_BYTES,
                         LOCAL_ADDRESS + " " + pipe + " 1 close ");

@@ -169,7 +169,7 @@ class JobFormatTests {
                 randomTime(),
                 new JobNotes(
                         random.nextBoolean()
-                                ? new Pause("Zoë + 100% \n" + random.nextInt(), randomTime(), random.nextBoolean())
+                                ? new Pause("Zoë + 100% \n" + random.nextInt(), randomTime(), false)
                                 : null,
                         randomDuration(),
                         random.nextBoolean() ? randomRun() : null,

@@ -35,10 +35,7 @@ import org.springframework.dao.DataAccessException;
 public final class FallbackMailbox implements Mailbox {
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
-    /**
-     * The prefix of an announcement, followed by the sender's address. An announcement is not a valid packet, so
-     * release 0.2 drops it.
-     */
+    /** The prefix of an announcement, followed by the sender's address. */
     private static final String ANNOUNCEMENT_PREFIX = "reads-table ";
 
     private static final Pattern ANNOUNCEMENT = Pattern.compile(ANNOUNCEMENT_PREFIX + "[0-9a-f]{32}");

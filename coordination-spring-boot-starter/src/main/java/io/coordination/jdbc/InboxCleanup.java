@@ -124,8 +124,7 @@ public final class InboxCleanup {
                 } else if (row.number() != use.number() || senders.contains(row.sender())) {
                     renew(table, use);
                 } else if (otherNodeIds.contains(row.receiver())) {
-                    // The receiver may be running an older release. Otherwise, it deletes its own rows for terminated
-                    // processes
+                    // The receiver may be listed but stopped. It deletes its own rows for terminated processes
                     if (use.kind() == Kind.STORE) {
                         renew(table, use);
                     }

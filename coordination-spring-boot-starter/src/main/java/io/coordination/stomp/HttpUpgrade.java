@@ -68,7 +68,7 @@ final class HttpUpgrade {
         requireHttp11(line);
         require(HOST.matcher(request.singleValue("Host")).matches(), "there must be one valid Host");
         require(KEY.matcher(key).matches(), "there must be one Sec-WebSocket-Key of 16 bytes in base64");
-        // The JDK 17 client, which release 0.1 uses for outgoing connections, sends a content length of 0
+        // The WebSocket client of JDK 17 sends a content length of 0
         require(
                 request.values("Transfer-Encoding").isEmpty()
                         && request.values("Content-Length").stream().allMatch("0"::equals),

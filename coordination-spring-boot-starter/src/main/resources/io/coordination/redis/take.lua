@@ -1,7 +1,7 @@
 -- Prepended to the scripts that acquire locks. Implements the rules of io.coordination.jdbc.internal.lock.TakeRules.
 -- If the lock is granted, returns the token base, negated if there are other waiters. Otherwise returns the retry delay in
 -- microseconds and the holder's process, thread and token base. The field 'others' is 0 if no further ticket is waiting,
--- 2 if all waiters are in the queue, and 1 if an instance older than 0.3 has added a waiter that is not in the queue.
+-- 2 if all waiters are in the queue, and 1 if release 0.1 or 0.2 has left a waiter that is not in the queue.
 -- The last key has the highest token base of all locks. It lets the tokens of a deleted lock rise whatever the clock shows.
 local nowText, lastLease, endsText, keepText = text(now)
 local highestKey = KEYS[#KEYS]

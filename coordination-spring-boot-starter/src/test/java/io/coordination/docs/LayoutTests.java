@@ -49,7 +49,7 @@ class LayoutTests {
         assertThat(Manual.pages())
                 .filteredOn(page -> !page.endsWith("upgrading.md"))
                 .allSatisfy(page -> assertThat(Manual.proseOf(page))
-                        .doesNotContainPattern("(?<![\\d.])0\\.[1-5]\\b(?! ?(m?s|%)|\\.\\d)"));
+                        .doesNotContainPattern("(?<![\\d.])0\\.[1-6]\\b(?! ?(m?s|%)|\\.\\d)"));
     }
 
     @Test

@@ -144,8 +144,8 @@ public final class LeaseStoreFixture {
     }
 
     /**
-     * Writes the marker that releases 0.1 and 0.2 write when they wait for a lock that is already reserved for another
-     * ticket.
+     * Writes the marker that releases 0.1 and 0.2 have left if they waited for a lock that was already reserved for
+     * another ticket.
      */
     public void simulateLegacyWaiter() {
         markLegacyWaiter.run();

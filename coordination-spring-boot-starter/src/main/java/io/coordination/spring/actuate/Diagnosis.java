@@ -14,6 +14,7 @@ import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerState;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.TooOldInstances;
 import io.coordination.spring.internal.properties.ConfigurationAdvice;
 import io.coordination.spring.internal.properties.ProcessedSettings;
 import io.coordination.spring.permits.PermitLimits;
@@ -148,7 +149,7 @@ public record Diagnosis(
                 value);
     }
 
-    /** {@return the id of the finding that another instance is unreachable} */
+    /** {@return the id of the finding that another instance is unreachable or too old} */
     public static String unreachableId(String node) {
         return "instance " + node;
     }
@@ -173,6 +174,7 @@ public record Diagnosis(
                         blockedFences(),
                         blockedOperations(),
                         discoveryProblems(),
+                        tooOldInstances(),
                         permitMismatches(),
                         missingLeaders(),
                         failingListeners(),
@@ -281,6 +283,13 @@ public record Diagnosis(
                         node.id() + " cannot discover the other instances.",
                         "The log of " + node.id() + " has the reason.",
                         problem));
+    }
+
+    private Stream<Finding> tooOldInstances() {
+        return Stream.ofNullable(peers)
+                .flatMap(status -> status.tooOld().stream())
+                .map(old -> new Finding(
+                        unreachableId(old), Status.UP, TooOldInstances.describe(old), TooOldInstances.REMEDY));
     }
 
     private Stream<Finding> permitMismatches() {

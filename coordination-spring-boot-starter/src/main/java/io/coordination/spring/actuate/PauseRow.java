@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The pause of a job or a durable listener.
  *
  * @param by who has set the pause
- * @param ignored whether an instance of release 0.3 runs the job or listener anyway
+ * @param ignored always false, because all instances obey a pause
  */
 public record PauseRow(String by, @IsoText Instant since, boolean ignored) {
 

@@ -8,6 +8,7 @@ import io.coordination.discovery.Discovery;
 import io.coordination.peer.PeerGroup;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
+import io.coordination.spring.internal.link.TooOldInstances;
 import io.coordination.spring.internal.monitoring.ReportText;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,10 @@ public final class PeerStatus {
     /** Returns the registered instances that cannot be reached, or an empty list if a member list is used. */
     List<Member> unreachable() {
         return discovery == null ? List.of() : discovery.unreachable();
+    }
+
+    List<String> tooOld() {
+        return TooOldInstances.of(channel);
     }
 
     PeerReport report() {

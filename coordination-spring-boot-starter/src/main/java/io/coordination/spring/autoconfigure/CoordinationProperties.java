@@ -318,8 +318,7 @@ public record CoordinationProperties(
      *
      * @param bundle Name of the SSL bundle for mutual TLS. Listed instances need either this or a secret. Discovered
      *     instances with a bundle link only with instances whose certificate it trusts.
-     * @param legacyCipher Whether discovered instances link with older instances that do not support TLS.
-     *     Enabled by default, unless that would bypass the secret or the bundle.
+     * @param legacyCipher Whether to link without TLS. It has no effect, because discovered instances always use TLS.
      */
     public record Ssl(@Nullable String bundle, @Nullable Boolean legacyCipher) {
 

@@ -167,14 +167,12 @@ public final class DurableTopicsAutoConfiguration {
 
         Optional<String> problem = durableStore.findProblem();
         problem.ifPresent(reason -> log.warn(
-                "Without the tables of durable topics, durable messages work as in release 0.2: they are deleted when the running"
+                "Without the tables of durable topics, durable messages are deleted when the running"
                         + " instances have handled them, and their dead letters stay in memory. {} Then restart this instance.",
                 reason));
         if (problem.isEmpty()) {
             durableStore.findHeadersProblem().ifPresent(reason -> {
-                log.warn(
-                        "Durable messages are stored without their type names and traces, as in release 0.3. {}",
-                        reason);
+                log.warn("Durable messages are stored without their type names and traces. {}", reason);
                 onHeadersProblem.accept(reason);
             });
         }

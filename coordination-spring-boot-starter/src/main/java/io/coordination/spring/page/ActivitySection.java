@@ -16,7 +16,7 @@ final class ActivitySection {
 
     /**
      * @param points the data points, oldest first; the last one ends at the current time
-     * @param withoutData the instances that run release 0.2 and therefore report no activity
+     * @param withoutData always empty; a released field of the endpoint
      */
     record Charts(long stepMillis, List<Point> points, Now now, List<String> withoutData) {}
 
@@ -37,7 +37,6 @@ final class ActivitySection {
 
     private final List<Activity> activities;
     private final List<Contention> ongoingWaits;
-    private final List<String> withoutData;
 
     /**
      * @param self the node id of this instance, whose activity is sorted first because it has just read the stored
@@ -46,17 +45,13 @@ final class ActivitySection {
     ActivitySection(Collection<Snapshot> snapshots, String self) {
         activities = snapshots.stream()
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
-                .flatMap(snapshot -> Stream.ofNullable(snapshot.activity()))
+                .map(Snapshot::activity)
                 .toList();
         ongoingWaits = snapshots.stream()
                 .flatMap(snapshot -> snapshot.locks().stream())
                 .filter(lock -> !LockReader.isInternal(lock.name()))
                 .flatMap(lock -> lock.waiters().stream()
                         .map(waiter -> Contention.of(lock.name(), lock.key(), waiter.millis() * 1_000, false)))
-                .toList();
-        withoutData = snapshots.stream()
-                .filter(snapshot -> snapshot.activity() == null)
-                .map(Snapshot::node)
                 .toList();
     }
 
@@ -71,10 +66,7 @@ final class ActivitySection {
         }
         Gauges now = activities.stream().map(Activity::now).reduce(Gauges.ZERO, Gauges::plus);
         return new Charts(
-                Activity.STEP.toMillis(),
-                points,
-                new Now(now.waiters(), now.queued(), now.totalBacklog()),
-                withoutData);
+                Activity.STEP.toMillis(), points, new Now(now.waiters(), now.queued(), now.totalBacklog()), List.of());
     }
 
     private Point point(int age) {

@@ -14,6 +14,7 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.Delays;
 import io.coordination.spring.actuate.JobsView;
+import io.coordination.spring.internal.link.TooOldInstances;
 import io.coordination.spring.page.Request.Response;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -110,8 +111,10 @@ final class InstanceRequests {
     Map<String, Response> send(Collection<String> nodes, Request request, Duration timeout) {
         Map<String, CompletableFuture<Optional<Response>>> futures = new HashMap<>();
         byte[] bytes = serialize(request);
+        // Their responses would lack fields
+        List<String> tooOld = TooOldInstances.of(channel);
         for (String node : nodes) {
-            if (!node.equals(snapshotReader.node())) {
+            if (!node.equals(snapshotReader.node()) && !tooOld.contains(node)) {
                 long number = requestNumbers.incrementAndGet();
                 CompletableFuture<Optional<Response>> response = new CompletableFuture<>();
                 pending.put(number, response);

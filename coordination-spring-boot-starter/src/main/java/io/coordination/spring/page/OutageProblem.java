@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the problems of one outage. It goes by their ids and texts, because older releases report nothing else. */
+/** Merges the problems of one outage. It goes by their ids and texts, because instances report nothing else. */
 final class OutageProblem {
 
     private static final Set<String> STORE_CALLS = Set.of("store", "jobs");

@@ -124,9 +124,7 @@ record Overview(
                         .limit(MAX_ROWS)
                         .toList(),
                 flatten(allSnapshots, Snapshot::states).limit(MAX_ROWS).toList(),
-                flatten(
-                                allSnapshots,
-                                snapshot -> Objects.requireNonNullElse(snapshot.caches(), List.<Snapshot.CacheRow>of()))
+                flatten(allSnapshots, Snapshot::caches)
                         .sorted(Comparator.comparing(Snapshot.CacheRow::name).thenComparing(Snapshot.CacheRow::node))
                         .limit(MAX_ROWS)
                         .toList(),
@@ -146,9 +144,7 @@ record Overview(
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> allSnapshots, PageSettings settings) {
-        return flatten(
-                        allSnapshots,
-                        snapshot -> Objects.requireNonNullElse(snapshot.permits(), List.<Snapshot.Permits>of()))
+        return flatten(allSnapshots, Snapshot::permits)
                 .collect(Collectors.toMap(
                         lock -> List.of(lock.name(), lock.key()), lock -> lock, Snapshot.Permits::plus))
                 .values()
@@ -190,10 +186,10 @@ record Overview(
                         .filter(link -> link.node().equals(node) && !link.up())
                         .forEach(link ->
                                 reasons.put(from.node(), Objects.toString(link.problem(), "It does not respond."))));
+        Optional<Problem> finding = flatten(snapshots.values(), Snapshot::problems)
+                .filter(problem -> problem.id().equals(id))
+                .findFirst();
         if (!reasons.isEmpty()) {
-            Optional<Problem> finding = flatten(snapshots.values(), Snapshot::problems)
-                    .filter(problem -> problem.id().equals(id))
-                    .findFirst();
             return Stream.of(Problem.of(
                     id,
                     node + " cannot be reached by "
@@ -204,7 +200,7 @@ record Overview(
                                     "Check that it is running, and check the network. If it has crashed, its locks become free when their leases expire."),
                     reasons));
         }
-        return snapshots.containsKey(node)
+        return snapshots.containsKey(node) || finding.isPresent()
                 ? Stream.empty()
                 : Stream.of(Problem.of(
                         id,

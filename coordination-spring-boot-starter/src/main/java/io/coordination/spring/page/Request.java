@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for an instance to return its {@link Snapshot}, report its jobs, or run an action. Release 0.2 also reads
- * this JSON.
+ * A request for an instance to return its {@link Snapshot}, report its jobs, or run an action. The previous release
+ * also reads this JSON.
  *
  * @param search the text to find in locks, operations, dead letters and events; empty for no search
  * @param awaited the ids of the locks that other instances are waiting for

@@ -17,8 +17,8 @@ record Search(String text) {
         return Stream.of(values).anyMatch(value -> value != null && value.contains(text));
     }
 
-    boolean isInContent(@Nullable MessageContent content) {
-        return content != null && isIn(content.key(), content.type(), content.payload(), content.headers());
+    boolean isInContent(MessageContent content) {
+        return isIn(content.key(), content.type(), content.payload(), content.headers());
     }
 
     /** A message id must match as a whole, because its many digits contain almost any short number. */

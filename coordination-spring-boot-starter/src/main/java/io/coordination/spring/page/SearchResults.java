@@ -1,14 +1,13 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.internal.monitoring.Phrases;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Matches;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The rows that a search has found, apart from the current locks and permits, which are in the overview itself.
@@ -26,17 +25,11 @@ record SearchResults(
         List<MergedEvent> events,
         List<String> gaps) {
 
-    /** Compares the rows of the instances again, because an instance may hide less than this one, or not search. */
+    /** Compares the rows of the instances again, because an instance may hide less than this one. */
     static SearchResults of(Search search, Collection<Snapshot> snapshots, StoredSearch stored) {
-        List<String> gaps = new ArrayList<>(stored.gaps);
-        List<String> older = snapshots.stream()
-                .filter(snapshot -> snapshot.matches() == null)
-                .map(Snapshot::node)
+        List<Matches> all = snapshots.stream()
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.matches()))
                 .toList();
-        if (!older.isEmpty()) {
-            gaps.add("Only locks were searched completely on " + Phrases.instances(older) + " (release 0.3 or older).");
-        }
-        List<Matches> all = snapshots.stream().map(SearchResults::candidates).toList();
         List<Event> events = all.stream()
                 .flatMap(matches -> matches.events().stream())
                 .filter(event -> search.isIn(event.text()))
@@ -51,14 +44,7 @@ record SearchResults(
                 select(all, Matches::deadLetters, row -> row.matches(search)),
                 List.copyOf(stored.timers),
                 MergedEvent.merge(events, StoredSearch.MAX_RESULTS),
-                gaps);
-    }
-
-    private static Matches candidates(Snapshot snapshot) {
-        Matches matches = snapshot.matches();
-        return matches != null
-                ? matches
-                : new Matches(List.of(), snapshot.operations(), snapshot.deadLetters(), snapshot.timeline());
+                List.copyOf(stored.gaps));
     }
 
     private static <T> List<T> select(List<Matches> all, Function<Matches, List<T>> part, Predicate<T> isMatch) {

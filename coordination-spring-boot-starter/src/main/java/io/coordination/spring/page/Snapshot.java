@@ -20,18 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one instance, as sent to the instance that serves the dashboard. Times are ages in milliseconds, because
- * clocks may differ. Release 0.2 reads and writes the same JSON, so fields must never be renamed.
+ * clocks may differ. The previous release reads and writes the same JSON, so fields must never be renamed.
  *
  * @param actionToken the token that must be sent with each action; null if actions are disabled
  * @param links only the links that are down or routed through the store
- * @param permits null if the instance runs release 0.2
  * @param problems the problems that the instance detects locally
  * @param recovered the number of operations that the instance has rolled back from the journal; null if it has no
  *     durable operations
  * @param jobGroup the same for instances with the same jobs; null if the instance has no jobs
- * @param activity null if the instance runs release 0.2
- * @param caches null if the instance runs release 0.3 or older
- * @param matches null without a search, and if the instance runs release 0.3 or older
+ * @param matches null without a search
  */
 record Snapshot(
         String node,
@@ -41,7 +38,7 @@ record Snapshot(
         int waiting,
         List<Link> links,
         List<Lock> locks,
-        @Nullable List<Permits> permits,
+        List<Permits> permits,
         List<Leader> leaders,
         List<Operation> operations,
         List<State> states,
@@ -50,8 +47,8 @@ record Snapshot(
         List<Problem> problems,
         @Nullable Long recovered,
         @Nullable String jobGroup,
-        @Nullable Activity activity,
-        @Nullable List<CacheRow> caches,
+        Activity activity,
+        List<CacheRow> caches,
         @Nullable Matches matches) {
 
     /**
@@ -102,11 +99,9 @@ record Snapshot(
                 locks.stream()
                         .filter(lock -> isAccepted.test(Resource.of(lock.name, lock.key)))
                         .toList(),
-                permits == null
-                        ? null
-                        : permits.stream()
-                                .filter(lock -> isAccepted.test(Resource.of(lock.name, lock.key)))
-                                .toList(),
+                permits.stream()
+                        .filter(lock -> isAccepted.test(Resource.of(lock.name, lock.key)))
+                        .toList(),
                 leaders,
                 operations,
                 states,
@@ -195,10 +190,7 @@ record Snapshot(
             long millis,
             @Nullable Action action) {}
 
-    /**
-     * @param state the outcome, if the operation has ended
-     * @param id null if the instance runs release 0.3 or older
-     */
+    /** @param state the outcome, if the operation has ended */
     record Operation(
             String node,
             String name,
@@ -206,7 +198,7 @@ record Snapshot(
             String state,
             long millis,
             @Nullable String thread,
-            @ApplicationData @Nullable String id,
+            @ApplicationData String id,
             @ApplicationData(Kind.FAILURE) @Nullable String failure) {
 
         boolean matches(Search search) {
@@ -230,14 +222,13 @@ record Snapshot(
         }
     }
 
-    /** @param content null if the instance runs release 0.3 or older */
     record DeadLetterRow(
             String node,
             String subscriber,
             String topic,
             String message,
             @ApplicationData(Kind.FAILURE) String failure,
-            @Nullable MessageContent content) {
+            MessageContent content) {
 
         boolean matches(Search search) {
             return search.isIn(subscriber, topic, failure)

@@ -2,7 +2,6 @@ package io.coordination.spring.websocket;
 
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
-import io.coordination.channel.Destination;
 import io.coordination.channel.Member;
 import io.coordination.channel.PeerChannel;
 import io.coordination.runtime.SanitizingLogger;
@@ -18,9 +17,6 @@ import org.slf4j.Logger;
  */
 final class SubscriptionBarrier {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
-
-    /** A destination that all instances announce, except those of release 0.2, which announce no receivers. */
-    private static final Destination MESSAGES = new Destination("messages");
 
     private final Channel channel;
     private final Predicate<ProcessId> hasReceivedSubscriptions;
@@ -77,10 +73,8 @@ final class SubscriptionBarrier {
 
     private boolean isMissing(Member member) {
         ProcessId linked = member.linked();
-        return linked == null || !hasReceivedSubscriptions.test(linked) && mayHaveSpanningBroker(member.node());
-    }
-
-    private boolean mayHaveSpanningBroker(String node) {
-        return !channel.hasReceiver(node, MESSAGES) || channel.hasReceiver(node, Subscriptions.DESTINATION);
+        return linked == null
+                || !hasReceivedSubscriptions.test(linked)
+                        && channel.hasReceiver(member.node(), Subscriptions.DESTINATION);
     }
 }

@@ -28,10 +28,9 @@ function facts({ instances, scheduledJobs, durableOperations, durableListeners }
   ].filter(Boolean).map((text) => element('li', {}, text));
 }
 
-function source({ askedAt, readOnly, charts: { withoutData } }) {
-  const missing = withoutData.length ? ` The charts leave out ${instanceList(withoutData)} (release 0.2).` : '';
+function source({ askedAt, readOnly }) {
   const actions = readOnly ? ' Actions are off: they need coordination.page.actions=true and unrestricted access.' : '';
-  return `Sums over all instances, collected by ${askedAt} at ${new Date().toLocaleTimeString()}.${missing}${actions}`;
+  return `Sums over all instances, collected by ${askedAt} at ${new Date().toLocaleTimeString()}.${actions}`;
 }
 
 function navigation(problemCount) {

@@ -50,13 +50,12 @@ const endedLocks = (all) => table('Recently held locks', all, {
   End: (it) => badge(it.end, it.end === 'released' ? 'plain' : 'bad'),
 });
 
-/** An instance of release 0.3 sends no content. */
-const contentTitle = (content) => [content?.type, content?.key && `key ${content.key}`].filter(Boolean).join(', ');
+const contentTitle = (content) => [content.type, content.key && `key ${content.key}`].filter(Boolean).join(', ');
 
 const messageContent = ({ content, message }) => element('span', { class: 'content' },
   contentTitle(content),
-  content ? element('code', {}, content.payload ?? '(hidden)') : null,
-  ...[content?.headers, message].filter(Boolean).map((text) => element('span', { class: 'quiet' }, text)));
+  element('code', {}, content.payload ?? '(hidden)'),
+  ...[content.headers, message].filter(Boolean).map((text) => element('span', { class: 'quiet' }, text)));
 
 const timerTable = (rows) => table('Timers', rows, {
   Id: (it) => it.id,
@@ -168,7 +167,7 @@ const deadLetters = (label, all) => table(label, all, {
   Instance: (it) => it.node,
   Failed: (it) => it.at && date(it.at),
   Failure: (it) => it.failure,
-  Actions: (it) => buttons(it.actions ?? [], `${contentTitle(it.content)} ${it.content?.payload ?? it.message} for ${it.subscriber}.`.trim()),
+  Actions: (it) => buttons(it.actions ?? [], `${contentTitle(it.content)} ${it.content.payload ?? it.message} for ${it.subscriber}.`.trim()),
 });
 
 const caches = (all) => table('Caches', all, {

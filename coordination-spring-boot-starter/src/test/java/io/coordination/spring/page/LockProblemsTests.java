@@ -54,6 +54,13 @@ class LockProblemsTests {
                         second -> assertThat(second).startsWith("The longest wait for seat queue"));
     }
 
+    @Test
+    void remedyDoesNotMentionMissingStack() {
+        assertThat(problems(List.of(lock("hung", caller(1, 9_000), 8_000)), List.of()))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.remedy()).doesNotContain("stack"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"store web-1", "voting web-1"})
     void waitingLocksDoNotHideOtherProblems(String storeProblemId) {
@@ -72,8 +79,25 @@ class LockProblemsTests {
 
     private static List<Problem> problems(List<Lock> locks, List<Problem> findings) {
         Snapshot snapshot = new Snapshot(
-                "web-1", "1", null, 0, 0, List.of(), locks, null, List.of(), List.of(), List.of(), List.of(), List.of(),
-                findings, null, null, null, null, null);
+                "web-1",
+                "1",
+                null,
+                0,
+                0,
+                List.of(),
+                locks,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                findings,
+                null,
+                null,
+                new Activity(List.of(), Activity.Gauges.ZERO, List.of()),
+                List.of(),
+                null);
         Map<String, Snapshot> snapshots = Map.of("web-1", snapshot);
         return Overview.of(
                         "web-1",

@@ -9,7 +9,6 @@ import io.coordination.spring.actuate.JobsReport;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
 import io.coordination.spring.actuate.PauseRow;
-import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.MessageContent;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Activity.Contention;
@@ -83,17 +82,6 @@ class ReleasedPageMessagesTests {
         String written = new String(CODEC.write(SAMPLES.get(name)), UTF_8);
 
         JSONAssert.assertEquals(name, released(name), written, JSONCompareMode.STRICT_ORDER);
-    }
-
-    @Test
-    void searchUsesTheOrdinaryRowsOfAReleasedInstance() {
-        Search search = new Search("order-7");
-
-        SearchResults found = SearchResults.of(search, List.of(snapshot()), new StoredSearch(search, DataFilter.SHOW));
-
-        assertThat(found.operations()).hasSize(1);
-        assertThat(found.deadLetters()).isEmpty();
-        assertThat(found.gaps()).singleElement().asString().contains("box-a (release 0.3");
     }
 
     /** A body has the request number, 1 for a response, and the length and bytes of the compressed JSON. */

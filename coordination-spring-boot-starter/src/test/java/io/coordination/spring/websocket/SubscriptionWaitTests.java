@@ -94,9 +94,9 @@ class SubscriptionWaitTests {
     }
 
     @Test
-    void instanceWithoutAnnouncedReceiversIsAwaited(CapturedOutput output) {
+    void instanceWithSpanningBrokerIsAwaited(CapturedOutput output) {
         PeerChannel channel = listedChannel("a");
-        listedChannel("b");
+        listedChannel("b", Subscriptions.DESTINATION.name());
         time.advance(Duration.ofSeconds(1));
         awaitSubscriptions(channel);
         synchronizedProcesses.add(REMOTE_PROCESS);

@@ -3,18 +3,11 @@ package io.coordination.causal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.causal.Instances.Instance;
-import io.coordination.channel.Channel;
 import io.coordination.work.internal.Headers;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the headers of messages on links. */
 class MessageHeadersTests {
@@ -44,46 +37,6 @@ class MessageHeadersTests {
         cluster.settle();
 
         assertThat(headersByNode).isEqualTo(Map.of("sender", HEADERS, "other", HEADERS, "receiver", HEADERS));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void instanceOfRelease03GetsTheMessageWithoutHeaders(boolean isFirstCopyLost) {
-        Instance released = startListener("released");
-        startListener("current");
-        Instance sender =
-                cluster.create("sender", builder -> builder.channel(withReleased("released", builder.channel)));
-        sender.start();
-        cluster.awaitJoin();
-        AtomicBoolean isLosing = new AtomicBoolean(isFirstCopyLost);
-        List<Integer> kinds = new ArrayList<>();
-        cluster.links.extraLoss = (from, to, body) -> {
-            int kind = body.bytes()[0];
-            if (!to.equals(released.self) || kind == SyncWriter.DIGEST) {
-                return false;
-            }
-            if (!from.equals(sender.self)) {
-                return true;
-            }
-            kinds.add(kind);
-            return isLosing.getAndSet(false);
-        };
-
-        sender.synchronizer.publish("topic", "message", OPTIONS);
-        cluster.advance(Duration.ofSeconds(5));
-
-        assertThat(kinds).containsOnly(SyncWriter.PUBLISHED);
-        assertThat(headersByNode).isEqualTo(Map.of("released", Map.of(), "current", HEADERS));
-    }
-
-    /** Returns a channel on which one node has not announced that it reads headers. */
-    private static Channel withReleased(String node, Channel channel) {
-        return (Channel) Proxy.newProxyInstance(
-                Channel.class.getClassLoader(),
-                new Class<?>[] {Channel.class},
-                (proxy, method, arguments) -> method.getName().equals("hasReceiver")
-                        ? !arguments[0].equals(node)
-                        : method.invoke(channel, arguments));
     }
 
     @Test

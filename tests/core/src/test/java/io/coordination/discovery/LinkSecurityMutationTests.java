@@ -46,20 +46,9 @@ class LinkSecurityMutationTests {
                         Mutant.of(loadClass("channel.Link"), "lastCountedAt = now.nanos(); }", "lastReceivedAt = $0"),
                         LinkSecurityTests::forgedFramesDoNotKeepDeadInstanceAlive),
                 mutation(
-                        "a downgrade",
-                        Mutant.of(
-                                loadClass("channel.Handshake"),
-                                "remoteGreeting.fields().containsKey(Greeting.TLS)",
-                                "false"),
-                        LinkSecurityTests::newInstancesRefuseDowngradeToLegacyCipher),
-                mutation(
                         "instances with another secret",
                         Mutant.of(Contacts.class, "security.secret()", "null"),
-                        tests -> tests.instanceWithSecretLinksOnlyToInstancesWithSameSecret(null, true, false)),
-                mutation(
-                        "an instance of release 0.2",
-                        Mutant.of(loadClass("channel.Handshake"), "&& !hasCertificate", "&& false"),
-                        tests -> tests.legacyInstanceLinksOnlyIfAllowed(false, true, null, "")));
+                        tests -> tests.instanceWithSecretLinksOnlyToInstancesWithSameSecret(null, true, false)));
     }
 
     @ParameterizedTest(name = "{0}")

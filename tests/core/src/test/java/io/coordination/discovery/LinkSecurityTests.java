@@ -33,7 +33,6 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,15 +211,16 @@ class LinkSecurityTests {
     }
 
     @Test
-    void newInstancesRefuseDowngradeToLegacyCipher() {
-        cluster.registrationFilter = details -> details.replaceFirst("#tls=\\S+", "");
+    void registrationWithoutTlsKeyIsRefused() {
+        ProcessId old = new ProcessId("old", 1);
+        register(old, "1 - " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
+        startChannel(old);
         SimulatedInstance a = cluster.start("a");
-        cluster.start("b");
 
-        cluster.advance(1_900);
+        cluster.advance(2_000);
 
-        assertThat(linkedNodeIds(a)).as("a downgrade").isEmpty();
-        assertThat(a.discovery.channel().counts().refused(Cause.SECRET)).isPositive();
+        assertThat(linkedNodeIds(a)).isEmpty();
+        assertThat(a.members().get(0).problem()).contains("release 0.2", "Update one release at a time");
     }
 
     @ParameterizedTest
@@ -249,43 +249,6 @@ class LinkSecurityTests {
         assertThat(instanceWithSecret.members())
                 .hasSize(2)
                 .allMatch(member -> shouldLink || member.problem().contains("secret"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "false, false, , ",
-        "false, false, false, legacy-cipher=false",
-        "true, false, , ignores coordination.peers.secret",
-        "true, false, true, ",
-        "false, true, , presents its certificate only",
-        "false, true, true, "
-    })
-    void legacyInstanceLinksOnlyIfAllowed(
-            boolean hasSecret, boolean hasCertificates, Boolean legacyCipher, String expectedProblem)
-            throws GeneralSecurityException {
-        SSLContext sslContext = SSLContext.getDefault();
-        cluster.security = new LinkSecurity(
-                hasSecret ? SECRET : null, hasCertificates ? sslContext::createSSLEngine : null, legacyCipher);
-        SimulatedInstance a = cluster.start("a");
-        cluster.advance(100);
-        a.discovery.channel().receive(DESTINATION, (from, body) -> a.received.add("of 0.2"));
-        ProcessId legacyProcess = new ProcessId("old", 1);
-        LegacyKeys keys = LegacyKeys.generate().orElseThrow();
-        register(legacyProcess, "1 " + keys.publicKey() + " " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
-        PeerChannel channel = startChannel(legacyProcess);
-        String key = detailsOf(a).legacyKey();
-        if (!key.equals(RegistrationDetails.NO_KEY)) {
-            channel.discovered(List.of(new Contact(a.self, List.of(), keys.deriveSharedSecret(key))));
-        }
-
-        cluster.advance(4_000);
-        channel.send("a", Lane.DATA, DESTINATION, Body.of(new byte[1]));
-        cluster.advance(100);
-
-        assertThat(a.received).as("an instance of release 0.2").hasSize(expectedProblem == null ? 1 : 0);
-        assertThat(a.members())
-                .singleElement()
-                .matches(member -> expectedProblem == null || member.problem().contains(expectedProblem));
     }
 
     @ParameterizedTest

@@ -57,9 +57,6 @@ final class SimulatedCluster {
     /** Modifies a packet in the store, or drops it by returning null. */
     UnaryOperator<String> packetFilter = text -> text;
 
-    /** Modifies the details of a registration in the store. */
-    UnaryOperator<String> registrationFilter = details -> details;
-
     /** Handles direct connection attempts instead of the network, or null to use the network. */
     Consumer<Pipe.Listener> dialInterceptor;
 
@@ -207,7 +204,7 @@ final class SimulatedCluster {
                     id,
                     new Entry(
                             process,
-                            registrationFilter.apply(details),
+                            details,
                             previous != null && previous.until() > now ? previous.since() : now,
                             now + lifetime.toNanos() / 1_000));
         }

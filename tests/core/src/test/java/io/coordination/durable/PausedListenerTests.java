@@ -5,7 +5,6 @@ import static io.coordination.durable.SimulatedShop.orders;
 import static io.coordination.durable.SimulatedShop.perInstanceSubscriber;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
@@ -94,35 +93,16 @@ class PausedListenerTests {
                 .assertDetectedBy(this::callThatWasDispatchedBeforePauseDoesNotBegin);
     }
 
+    /** Release 0.6 refuses to pause a listener that runs on an instance without this cursor. */
     @Test
-    void pauseIsRefusedWhileOlderReleaseHasListener() {
-        Instance instance = start("new", true);
-        registerOlderRelease();
+    void instanceShowsThatItObeysPauses() {
+        start("a", true);
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> pause(instance))
-                .withMessageContaining("release 0.3 on [old] would ignore the pause");
-        assertThat(instance.topics.listeners().backlogs().get(0).pause()).isNull();
-    }
-
-    @Test
-    void olderReleaseThatStartsDuringPauseIsReported() {
-        Instance instance = start("new", true);
-        pause(instance);
-
-        registerOlderRelease();
-
-        assertThat(instance.topics.listeners().backlogs().get(0).pause())
-                .extracting(Pause::isIgnored)
-                .isEqualTo(true);
-    }
-
-    private void registerOlderRelease() {
-        Cursor worker = new Cursor(Cursor.Kind.WORKER, SimulatedShop.TOPIC, "shipping", "old", 0, shop.tables.now());
-        shop.tables
-                .store
-                .cursors()
-                .change(SimulatedShop.TOPIC, progress -> new Cursors.Changes(List.of(worker), List.of()));
+        assertThat(shop.tables.store.cursors().queryProgress("", List.of()))
+                .flatMap(TopicProgress::cursors)
+                .filteredOn(cursor -> cursor.kind() == Cursor.Kind.PAUSABLE)
+                .extracting(Cursor::node)
+                .containsExactly("a");
     }
 
     @Test

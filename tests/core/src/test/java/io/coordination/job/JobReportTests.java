@@ -65,7 +65,7 @@ class JobReportTests {
     }
 
     @Test
-    void pauseThatOlderReleaseHasIgnoredIsKeptAndReported() {
+    void pauseThatRelease03HasStoredStillHolds() {
         List<Instant> ticks = jobs.add(instance, REPORT, EVERY_SECOND);
         instance.pause("report");
 
@@ -73,7 +73,7 @@ class JobReportTests {
         jobs.advanceSeconds(5);
 
         assertThat(ticks).isEmpty();
-        assertThat(status().pause()).extracting(Pause::by, Pause::isIgnored).containsExactly("a", true);
+        assertThat(status().pause()).extracting(Pause::by, Pause::isIgnored).containsExactly("a", false);
     }
 
     @Test

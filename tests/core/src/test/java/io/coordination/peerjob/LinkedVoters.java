@@ -55,8 +55,7 @@ final class LinkedVoters {
         time.advance(Duration.ofSeconds(1));
     }
 
-    /** Starts instances that behave like release 0.2, which has no receiver for jobs. */
-    void startOutdated(String... nodes) {
+    void startWithoutStore(String... nodes) {
         for (String node : nodes) {
             createChannel(new ProcessId(node, ++lastIncarnation)).start();
         }

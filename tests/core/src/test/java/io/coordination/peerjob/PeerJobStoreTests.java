@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coordination.channel.Body;
-import io.coordination.channel.Cause;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
@@ -140,38 +139,9 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void jobsKeepRunningDuringRollingUpgrade() {
-        cluster.startOutdated("b", "c");
-        cluster.start("a");
-        assertThat(write("a", 0)).isTrue();
-        assertThat(cluster.store("a").warning()).contains("The voters [b, c] keep no jobs");
-
-        cluster.stop("b");
-        assertThat(write("a", 1)).isTrue();
-        cluster.start("b");
-        assertThat(write("b", 2)).isTrue();
-        assertThat(cluster.store("a").warning()).isNull();
-        assertThat(cluster.channel("c").counts().refused(Cause.DESTINATION)).isZero();
-
-        cluster.stop("c");
-        cluster.start("c");
-        assertThat(readVersion("c")).isEqualTo(3);
-    }
-
-    @Test
-    void workerKeepsItsJobsWhileAllVotersAreOutdated() {
-        cluster.startOutdated("a", "b", "c");
-        cluster.start("worker");
-
-        assertThat(write("worker", 0)).isTrue();
-        assertThat(readVersion("worker")).isOne();
-        assertThat(cluster.store("worker").warning()).contains("[a, b, c]");
-    }
-
-    @Test
     void nothingIsSentWithoutJobs() {
         List<Body> bodies = new ArrayList<>();
-        cluster.startOutdated("c");
+        cluster.startWithoutStore("c");
         cluster.channel("c").receive(PeerJobStore.DESTINATION, (from, body) -> bodies.add(body));
         cluster.start("a", "b", "worker");
         cluster.time.advance(Duration.ofMinutes(1));

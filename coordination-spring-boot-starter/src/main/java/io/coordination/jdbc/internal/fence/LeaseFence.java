@@ -106,7 +106,7 @@ final class LeaseFence {
         unconfirmedCommits.decrementAndGet();
     }
 
-    /** Returns the name of the advisory lock, as in release 0.4. If the table names applications, it is also the id of the row. */
+    /** Returns the name of the advisory lock. If the table names applications, it is also the id of the row. */
     static String digest(String application, Resource resource) {
         return TableFormat.digest(List.of(application, resource.name(), resource.key()));
     }

@@ -221,7 +221,7 @@ public final class TransactionFence {
         }
     }
 
-    /** With a second data source, instances of 0.4 take only advisory locks. */
+    /** A second data source with the same login may be read-only, or have another role. */
     private Access access(Session jdbc) {
         Access access = database.access(jdbc);
         return access == Access.DIRECT && !database.isUsedBy(transaction) ? Access.UNCERTAIN : access;

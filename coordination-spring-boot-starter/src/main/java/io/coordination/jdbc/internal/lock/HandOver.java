@@ -55,13 +55,4 @@ record HandOver(
                 row.waiterState(),
                 losesQueuePosition ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(first));
     }
-
-    /**
-     * Whether a waiter may be unable to decrypt the wake-up. Instances of releases 0.1 and 0.2 wait either as the next
-     * ticket or without being listed in the queue.
-     */
-    boolean mayWakeOlderVersion() {
-        return previousRow.waiterState() == LeaseRow.UNQUEUED_WAITER
-                || (!previousRow.next().isEmpty() && !LeaseRow.canDecrypt(previousRow.next()));
-    }
 }

@@ -87,7 +87,7 @@ public final class LeaseProtocol {
         List<AcquireAnswer> responses = new ArrayList<>();
         List<Waiter> toEnqueue = new ArrayList<>();
         List<Waiter> toDequeue = new ArrayList<>();
-        List<LeaseRow> rowsWithUnreliableQueue = new ArrayList<>();
+        List<String> withUnreliableQueue = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
             Claim claim = claims.get(i);
@@ -111,11 +111,8 @@ public final class LeaseProtocol {
                     grantedWithQueue.add(waiter);
                 }
                 if (row.mustWakeAll()) {
-                    rowsWithUnreliableQueue.add(row);
-                    wakeUps.add(new WakeUp(
-                            SharedWakeUps.EVERYBODY,
-                            request.resource(),
-                            row.waiterState() == LeaseRow.UNQUEUED_WAITER));
+                    withUnreliableQueue.add(row.id());
+                    wakeUps.add(new WakeUp(SharedWakeUps.EVERYBODY, request.resource()));
                 }
             } else {
                 responses.add(busy(row));
@@ -124,14 +121,13 @@ public final class LeaseProtocol {
                 } else if (wakeUpsReachAllInstances
                         && row.isHeld()
                         && !row.owner().equals(notifiedHolders.put(waiter, row.owner()))) {
-                    wakeUps.add(new WakeUp(
-                            LeaseRow.parseProcess(row.owner()), request.resource(), !LeaseRow.canDecrypt(row.owner())));
+                    wakeUps.add(new WakeUp(LeaseRow.parseProcess(row.owner()), request.resource()));
                 }
             }
         }
         enqueue(jdbc, toEnqueue);
         dequeue(jdbc, toDequeue);
-        resetQueues(jdbc, rowsWithUnreliableQueue);
+        resetQueues(jdbc, withUnreliableQueue);
         return responses;
     }
 
@@ -223,8 +219,7 @@ public final class LeaseProtocol {
         byId.values().forEach(release -> tickets.add(rows.encode(release.ticket())));
         Consumer<LeaseRow> wakeNext = row -> wakeUps.add(new WakeUp(
                 row.waiterState() < LeaseRow.QUEUED ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(row.next()),
-                Objects.requireNonNull(byId.get(row.id())).resource(),
-                !LeaseRow.canDecrypt(row.next())));
+                Objects.requireNonNull(byId.get(row.id())).resource()));
         return rows.releaseWithoutQueue(
                 jdbc, List.copyOf(byId.keySet()), tickets, canWake.getAsBoolean() ? wakeNext : null);
     }
@@ -256,7 +251,7 @@ public final class LeaseProtocol {
             handOvers.add(handOver);
             String wakeTarget = handOver.wakeTarget();
             if (wakeTarget != null) {
-                wakeUps.add(new WakeUp(wakeTarget, release.resource(), handOver.mayWakeOlderVersion()));
+                wakeUps.add(new WakeUp(wakeTarget, release.resource()));
             }
         });
         return handOvers.isEmpty() || rows.handOver(jdbc, handOvers) == handOvers.size();
@@ -277,9 +272,9 @@ public final class LeaseProtocol {
     }
 
     /** Clears the queues to drop all dead waiters. Live waiters are woken and rejoin with their original tickets. */
-    private void resetQueues(Session jdbc, List<LeaseRow> locks) {
+    private void resetQueues(Session jdbc, List<String> locks) {
         if (!locks.isEmpty()) {
-            waiters.clear(jdbc, locks.stream().map(LeaseRow::id).toList());
+            waiters.clear(jdbc, locks);
             rows.clearWaiterFlags(jdbc, locks);
         }
     }

@@ -15,20 +15,14 @@ import java.time.temporal.ChronoUnit;
  * @param tokenBase the fencing token base of the latest grant
  * @param remainingMicros microseconds until the lease expires; zero or negative if the lock is free
  * @param next the ticket that is served next; empty if none has been chosen
- * @param waiterState 0 if no other ticket is waiting; otherwise {@link #UNQUEUED_WAITER}, {@link #QUEUE_UNRELIABLE}, or
- *     a value of at least {@link #QUEUED}
+ * @param waiterState 0 if no other ticket is waiting; otherwise {@link #QUEUE_UNRELIABLE}, or a value of at least
+ *     {@link #QUEUED}. Releases 0.1 and 0.2 have stored 1, which also counts as unreliable
  */
 public record LeaseRow(
         String id, String owner, String thread, long tokenBase, long remainingMicros, String next, int waiterState) {
 
     /** How long a free lock stays reserved for the next ticket, in microseconds. */
     public static final long RESERVATION_MICROS = 250_000;
-
-    /**
-     * An instance running release 0.1 or 0.2 is waiting without a queue entry, so all waiters must be woken. Those
-     * releases treat all nonzero values the same.
-     */
-    public static final int UNQUEUED_WAITER = 1;
 
     /** The next ticket missed its reservation. Other queued waiters may be dead too, so all waiters must be woken. */
     static final int QUEUE_UNRELIABLE = 2;
@@ -39,10 +33,7 @@ public record LeaseRow(
      */
     public static final int QUEUED = 3;
 
-    /**
-     * Prefixes the timestamp of a ticket whose process can decrypt wake-ups. Releases 0.1 and 0.2 never parse the
-     * timestamp.
-     */
+    /** Prefixes the timestamp of a ticket. Release 0.6 encrypts its wake-ups only for tickets that have it. */
     public static final String DECRYPTION_MARKER = "+";
 
     /**
@@ -75,14 +66,9 @@ public record LeaseRow(
         return ticket.isEmpty() ? 0 : Long.parseLong(ticket.substring(ticket.lastIndexOf('@') + 1));
     }
 
-    /** Whether the process of this ticket can decrypt wake-ups. */
-    public static boolean canDecrypt(String ticket) {
-        return ticket.startsWith(DECRYPTION_MARKER, ticket.lastIndexOf('@') + 1);
-    }
-
     /** Whether all waiters must be woken because the queue is incomplete or unreliable. */
     public boolean mustWakeAll() {
-        return waiterState == UNQUEUED_WAITER || waiterState == QUEUE_UNRELIABLE;
+        return waiterState != 0 && waiterState < QUEUED;
     }
 
     public boolean isHeld() {

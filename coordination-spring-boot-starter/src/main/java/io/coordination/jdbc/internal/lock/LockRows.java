@@ -265,18 +265,10 @@ public final class LockRows {
         dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
     }
 
-    /**
-     * Clears the waiter flags of the given rows. The caller must then wake all waiters of these locks. Skips rows that
-     * an instance running release 0.1 or 0.2 has marked since they were read.
-     */
-    void clearWaiterFlags(Session jdbc, List<LeaseRow> read) {
-        read.stream()
-                .collect(Collectors.groupingBy(
-                        LeaseRow::waiterState, Collectors.mapping(LeaseRow::id, Collectors.toList())))
-                .forEach((othersWait, ids) -> {
-                    Sql update = new Sql(update() + "others_wait = 0 where others_wait = " + othersWait + " and ");
-                    dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
-                });
+    /** Clears the waiter flags of locks with an unreliable queue. The caller must then wake all their waiters. */
+    void clearWaiterFlags(Session jdbc, List<String> ids) {
+        Sql update = new Sql(update() + "others_wait = 0 where others_wait < " + LeaseRow.QUEUED + " and ");
+        dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
     }
 
     /** Returns the existing rows of the given locks, using one statement per thousand locks. */

@@ -57,9 +57,7 @@ public final class WakeUpEncryption {
 
     /** Returns the notification payload for a wake-up. The key must already have been read. */
     public String text(WakeUp wakeUp) {
-        return wakeUp.isForOlderVersion()
-                ? wakeUp.text()
-                : Objects.requireNonNull(cipher).encrypt(wakeUp.text());
+        return Objects.requireNonNull(cipher).encrypt(wakeUp.text());
     }
 
     private Optional<String> decrypt(String encrypted) {

@@ -55,7 +55,7 @@ public final class DurableTables {
     public final String deadLetter;
     public final String timer;
     public final String scope;
-    /** The scope of the cursors that release 0.3 must not read, because it fails on an unknown kind. */
+    /** The scope of the cursors that are about pauses. */
     final String pauseScope;
 
     public final HeadersColumn headers;

@@ -129,7 +129,7 @@ final class FloorKeeper {
                 .add("), f.seen_at))")));
     }
 
-    /** Earlier releases fail on an unknown kind of row among the cursors. */
+    /** Floors have their own scope, because they are not among the kinds of cursors. */
     private String floorScope() {
         return tables.id("", "floors");
     }

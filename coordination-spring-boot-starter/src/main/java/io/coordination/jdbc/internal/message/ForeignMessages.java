@@ -61,7 +61,7 @@ final class ForeignMessages {
         }
         return tables.runWithTopicLock(
                 topic, tables.topicId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
-                    // An instance of release 0.2 may have taken over a message that is already in the log
+                    // An instance without the log may have taken over a message that is already in the log
                     List<String> keys = statements.query(
                             new Sql(
                                     "select id from " + outbox.table.name()

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class JdbcKeyTransaction implements KeyTransaction {
 
-    /** The number of crashes follows the owner, because release 0.3 has no column for it. */
+    /** The number of crashes follows the owner, because the table has no column for it. */
     private static final Pattern OWNER_WITH_CRASHES = Pattern.compile("(.*) \\+(\\d+)");
 
     private final DurableTables tables;

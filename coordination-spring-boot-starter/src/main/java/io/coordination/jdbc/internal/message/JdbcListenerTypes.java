@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Stores the type names of listeners in the cursor table, one row for each. The rows have a scope of their own, because
- * release 0.3 fails on an unknown kind of row among the cursors.
- */
+/** Stores the type names of listeners in the cursor table, one row for each. The rows have a scope of their own. */
 public record JdbcListenerTypes(DurableTables tables) implements ListenerTypes {
 
     private String scopeOf(String topic) {

@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /**
  * The keys of outbox rows. A key encodes the cluster and whether the message is in the log, so the table needs no extra
- * column. Release 0.2 writes plain UUIDs and can read any key.
+ * column. Release 0.2 has stored plain UUIDs.
  */
 public final class OutboxKeys {
 

@@ -30,7 +30,7 @@ public record FallbackWakeUps(Channel links, NotificationStatus status) {
             return;
         }
         for (Member member : links.members()) {
-            // On PostgreSQL, an instance of release 0.2 has no receiver for this destination and would log a warning
+            // An instance without a receiver for this destination would log a warning
             if (links.hasReceiver(member.node(), SharedWakeUps.DESTINATION)) {
                 for (String message : messages) {
                     Body body = Body.of(message.getBytes(StandardCharsets.UTF_8));

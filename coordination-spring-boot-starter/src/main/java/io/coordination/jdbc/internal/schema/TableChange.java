@@ -7,7 +7,7 @@ import java.util.List;
  * A new column of a released table. The scripts and {@code initialize-schema} run its statement only if its query finds
  * nothing. Even with {@code if not exists}, which MySQL lacks, the statement would lock the table at every start.
  *
- * <p>Instances must work on a table with and without the change, and so must the instances of earlier releases.
+ * <p>Instances must work on a table with and without the change, and so must the instances of the previous release.
  *
  * @param release the release that adds the column, such as {@code 0.4}
  * @param table the default name of the table

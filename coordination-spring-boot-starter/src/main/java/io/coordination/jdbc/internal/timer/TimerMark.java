@@ -14,7 +14,7 @@ public final class TimerMark {
 
     private final String cursorTable;
 
-    /** Also the scope of the row, because earlier releases fail on an unknown kind among their cursors. */
+    /** Also the scope of the row, because it is not among the kinds of cursors. */
     private final String id;
 
     public TimerMark(String cursorTable, String id) {

@@ -79,7 +79,7 @@ public final class Fingerprints {
             Object json = toPlainJson(arguments);
             String byName = digestByName(json, parameters);
             String exact = digest(canonicalForm(json, Objects::isNull));
-            // Release 0.4 compares the fingerprint in the language of the request
+            // The stored fingerprint is in the language of the request, so the portable one adds a neutral one
             String neutral = DefaultLocale.isOverridden() ? DefaultLocale.call(() -> exact(arguments)) : exact;
             return new Fingerprint(
                     exact,

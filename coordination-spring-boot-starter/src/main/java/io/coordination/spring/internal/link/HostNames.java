@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Allocates the node ids of the instances on this machine. The first instance gets the host name, and further instances
  * get the host name with the suffixes ".2", ".3" and so on. An instance reserves its number with a
  * {@link NumberLock}. Unlike a registration in the store, this lock needs no store, lasts while a context is paused, and is
- * released as soon as its process is killed. Release 0.2 uses only this lock.
+ * released as soon as its process is killed.
  */
 record HostNames(String host, String cluster) {
     private static final Logger log = LoggerFactory.getLogger(HostNames.class);

@@ -78,7 +78,7 @@ public final class LinkRuntime implements FeatureRuntime {
                 .onEveryStart(() -> channel.ifAvailable(PeerChannel::resume))
                 .onPause(Lifecycles.immediately(() -> channel.ifAvailable(PeerChannel::suspend)));
         return lifecycles.add("Peer", Phases.PEERS).behind(gate).onFirstStart(() -> {
-            channel.forEach(Objects::requireNonNull);
+            channel.forEach(TooOldInstances::warnWhenLinked);
             receivers.forEach(beans -> beans.forEach(Objects::requireNonNull));
             open.run();
         });

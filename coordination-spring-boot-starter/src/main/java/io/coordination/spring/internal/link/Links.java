@@ -68,11 +68,7 @@ public final class Links {
                             + " Generate a longer coordination.peers.secret with: openssl rand -base64 32",
                     Secret.SHORTEST);
         }
-        if (Boolean.TRUE.equals(peers.ssl().legacyCipher()) && (secret != null || sslEngineFactory != null)) {
-            log.warn("A process that registers as an instance of release 0.2 can link without a secret or"
-                    + " certificate. Remove coordination.peers.ssl.legacy-cipher=true after the update.");
-        }
-        return new LinkSecurity(secret, sslEngineFactory, peers.ssl().legacyCipher());
+        return new LinkSecurity(secret, sslEngineFactory, null);
     }
 
     private static @Nullable InetAddress address(Peers peers) {

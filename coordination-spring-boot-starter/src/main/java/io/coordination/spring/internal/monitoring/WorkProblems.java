@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkProblems {
 
     private static final Duration BACKLOG_AGE_THRESHOLD = Duration.ofMinutes(5);
+    private static final String RESUME_REMEDY = "Resume it when it may run again.";
 
     /** A problem, with the row that it is about. */
     public record Found<T>(Finding finding, T row) {
@@ -57,12 +58,7 @@ public final class WorkProblems {
     }
 
     private static String describe(PauseRow pause) {
-        return "was paused by " + pause.by() + " at " + pause.since().truncatedTo(ChronoUnit.SECONDS)
-                + (pause.ignored() ? ", but an instance of release 0.3 runs it anyway" : "");
-    }
-
-    private static String remedyFor(PauseRow pause) {
-        return pause.ignored() ? "Update or stop the instances of release 0.3." : "Resume it when it may run again.";
+        return "was paused by " + pause.by() + " at " + pause.since().truncatedTo(ChronoUnit.SECONDS);
     }
 
     private static Found<ListenerRow> backlog(ListenerRow row) {
@@ -74,7 +70,7 @@ public final class WorkProblems {
                     "Start an instance with a listener of this topic. These messages are kept only for a limited time.";
         } else if (row.pause() != null) {
             cause = "The listener " + row.listener() + " of " + row.topic() + " " + describe(row.pause());
-            remedy = remedyFor(row.pause());
+            remedy = RESUME_REMEDY;
         } else if (row.instances().isEmpty()) {
             cause = "No running instance has the listener " + row.listener() + " of " + row.topic();
             remedy = "Start an instance that has the listener. If it was removed or renamed, retire it.";
@@ -203,7 +199,7 @@ public final class WorkProblems {
         }
         if (job.pause() != null) {
             findings.add(describe(job.pause()));
-            remedies.add(remedyFor(job.pause()));
+            remedies.add(RESUME_REMEDY);
         }
         if (job.keepsFailing()) {
             findings.add("has failed " + job.failures() + " times in a row");

@@ -39,8 +39,7 @@ public final class RedisOrJdbcStateStore implements SharedStateStore {
                 store = redis;
                 log.warn(
                         "Shared states stay in Redis because the table {} is empty."
-                                + " Drop that table: instances of releases 0.1 and 0.2 would use it, and so"
-                                + " would this instance if the table had a row or Redis had no state.",
+                                + " Drop that table: it would be used if it had a row or Redis had no state.",
                         dataSources.databases().jdbc.stateTable());
             } else {
                 store = dataSources.createStore(database);

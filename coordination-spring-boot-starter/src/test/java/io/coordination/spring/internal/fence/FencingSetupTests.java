@@ -40,11 +40,13 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.TransactionDefinition;
@@ -166,6 +168,29 @@ class FencingSetupTests {
             lock.accept("after");
 
             assertThat(fencedNames(shop)).containsExactly("after");
+        }
+    }
+
+    @Test
+    void secondPoolWithTheSameLoginMayBeReadOnly() {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        try (HikariDataSource reports = Shop.pool(database);
+                Shop shop = Shop.start(database, Access.JDBC, List.of())) {
+            reports.setConnectionInitSql("set default_transaction_read_only = on");
+            JdbcTransactionManager manager = new JdbcTransactionManager(reports);
+            Object unused = ((ApplicationContext) shop.beans())
+                    .getAutowireCapableBeanFactory()
+                    .initializeBean(manager, "reports");
+            AtomicInteger accounts = new AtomicInteger(-1);
+
+            shop.locked(
+                    Resource.named("report"),
+                    () -> new TransactionTemplate(manager)
+                            .executeWithoutResult(status -> accounts.set(new JdbcTemplate(reports)
+                                    .queryForList("select * from account")
+                                    .size())));
+
+            assertThat(accounts).hasValue(0);
         }
     }
 

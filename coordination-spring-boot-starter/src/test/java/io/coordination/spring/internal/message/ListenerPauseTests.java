@@ -51,7 +51,7 @@ class ListenerPauseTests {
                     .extracting(Pause::by, Pause::isIgnored)
                     .containsExactly("Zoë'; --", false);
             assertThat(second.bean(Shipping.class).shipped).isEmpty();
-            // Release 0.3 reads the rows of this scope, and fails on an unknown kind
+            // Released instances expect pauses in another scope
             assertThat(second.outside.queryForList(
                             "select kind from coordination_outbox_cursor where scope_id ="
                                     + " (select scope_id from coordination_outbox_cursor where kind = 'HEAD')",

@@ -86,37 +86,21 @@ class PeerReleaseTests {
     void releaseDoesNotWaitForMinority() {
         SimulatedCluster cluster = SimulatedCluster.of(7, 1);
         cluster.crash(voter(1));
-        cluster.simulateLegacyVersion(voter(2));
+        cluster.cut(voter(2), worker(1));
         cluster.speedUp(worker(1), voter(3), -100 * DELAY_NANOS);
         assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(ROUND_TRIP_NANOS);
     }
 
     @Test
-    void onlyFirstReleaseWaitsForLegacyVoters() {
-        SimulatedCluster cluster = createClusterWithTwoLegacyVoters();
-        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(TIMEOUT_NANOS);
-        assertThat(acquireAndRelease(cluster, worker(1))).isZero();
-        assertThat(acquireAndRelease(cluster, worker(1))).isZero();
-    }
-
-    @Test
-    void releasesAwaitConfirmationAfterVoterUpgrade() {
-        SimulatedCluster cluster = createClusterWithTwoLegacyVoters();
-        acquireAndRelease(cluster, worker(1));
-        cluster.crash(voter(1));
-        cluster.start(voter(1), 0);
-        cluster.awaitRecovery();
-        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(ROUND_TRIP_NANOS);
-    }
-
-    @Test
-    void onlyOneReleaseTimesOutWithLegacyAndCrashedVoter() {
+    void onlyOneReleaseTimesOutWithoutMajority() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        cluster.simulateLegacyVersion(voter(1));
-        acquireAndRelease(cluster, worker(1));
-        cluster.crash(voter(2));
-        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(TIMEOUT_NANOS);
-        assertThat(acquireAndRelease(cluster, worker(1))).isZero();
+        TrackedAcquisition first = cluster.acquire(worker(1), SEAT);
+        TrackedAcquisition second = cluster.acquire(worker(1), Resource.of("seat", "other"));
+        cluster.cut(voter(1), worker(1));
+        cluster.cut(voter(2), worker(1));
+        first.lease().close();
+        cluster.advance(TIMEOUT_NANOS);
+        assertThat(release(cluster, second)).isZero();
     }
 
     @Test
@@ -150,13 +134,6 @@ class PeerReleaseTests {
         assertThat(idle).isNotDone();
         holder.process.leaseStore.close();
         assertThat(idle).isDone();
-    }
-
-    private static SimulatedCluster createClusterWithTwoLegacyVoters() {
-        SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        cluster.simulateLegacyVersion(voter(1));
-        cluster.simulateLegacyVersion(voter(2));
-        return cluster;
     }
 
     /**

@@ -52,7 +52,6 @@ final class SimulatedCluster {
     private final Map<String, Integer> sentByNode = new TreeMap<>();
     private final Map<String, Long> speedUpNanosByLink = new HashMap<>();
     private final Set<String> cutLinks = new HashSet<>();
-    private final Set<String> legacyVoters = new HashSet<>();
     private final Queue<Envelope> undelivered = new ArrayDeque<>();
     private boolean withoutDelay;
 
@@ -110,12 +109,6 @@ final class SimulatedCluster {
         process.machine.kill();
         process.leaseStore.close();
         running.remove(node);
-        legacyVoters.remove(node);
-    }
-
-    /** Makes a voter behave like versions 0.1 and 0.2, which do not confirm lock releases, until it crashes. */
-    void simulateLegacyVersion(String voter) {
-        legacyVoters.add(voter);
     }
 
     SimulatedProcess process(String node) {
@@ -158,9 +151,6 @@ final class SimulatedCluster {
     private void send(Envelope envelope) {
         String from = envelope.from().nodeId();
         boolean isConfirmation = envelope.message() instanceof PeerMessage.OfVoter response && response.confirmsFree();
-        if (isConfirmation && legacyVoters.contains(from)) {
-            return;
-        }
         sentByKind.merge(
                 isConfirmation ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
         sentByNode.merge(from, 1, Integer::sum);
