@@ -79,8 +79,10 @@ final class Handshake {
                     Cause.IDENTITY,
                     "it is " + remoteProcess().nodeId() + " and not " + expectedNodeId
                             + ". Give each instance its own address in coordination.peers.members.");
+        } else if (contact != null && !contact.process().equals(remoteProcess())) {
+            throw new LinkRefusedException(
+                    Cause.IDENTITY, "it is " + remoteProcess() + " and not " + contact.process() + ".");
         }
-        verifyContact();
         verifyClock(acceptorGreeting, helloSentAt, now);
         return new Frame.Proof(proof(Role.DIALER));
     }
@@ -114,7 +116,6 @@ final class Handshake {
         }
         rank = hello.getRequired(Greeting.RANK, Integer::valueOf);
         resolveContact(remoteProcess());
-        verifyContact();
     }
 
     private void resolveContact(ProcessId remoteProcess) throws LinkRefusedException {
@@ -128,14 +129,6 @@ final class Handshake {
         }
         contact = found;
         secret = found.secret();
-    }
-
-    /** Refuses a greeting that contradicts the registration of the remote end. */
-    private void verifyContact() throws LinkRefusedException {
-        if (contact != null && !contact.process().equals(remoteProcess())) {
-            throw new LinkRefusedException(
-                    Cause.IDENTITY, "it is " + remoteProcess() + " and not " + contact.process() + ".");
-        }
     }
 
     /** Returns the cipher to use after the hello. */
@@ -175,10 +168,8 @@ final class Handshake {
 
     /** Returns the names of the destinations for which the remote end has a receiver. */
     List<String> remoteReceivers() {
-        return List.of(Objects.requireNonNull(remoteGreeting)
-                .fields()
-                .getOrDefault(Greeting.RECEIVERS, "")
-                .split(",", -1));
+        String names = Objects.requireNonNull(remoteGreeting).fields().get(Greeting.RECEIVERS);
+        return names == null ? List.of() : List.of(names.split(",", -1));
     }
 
     private Greeting createGreeting(Moment now) {

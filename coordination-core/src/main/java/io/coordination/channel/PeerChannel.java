@@ -188,7 +188,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     public boolean isTooOld(String node) {
         LinkRunner link = membership.link(node);
         return link != null
-                && (link.receivers.equals(List.of(""))
+                && (link.receivers.isEmpty()
                         || (link.receivers.contains("messages") && !link.receivers.contains("message-headers")));
     }
 

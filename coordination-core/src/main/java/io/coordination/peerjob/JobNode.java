@@ -37,6 +37,7 @@ final class JobNode {
         long deadline;
         long retryAt = Long.MIN_VALUE;
         long sentAt;
+        int requiredResponses;
 
         Call(Proposal proposal, long deadline) {
             this.proposal = proposal;
@@ -95,7 +96,7 @@ final class JobNode {
                 outbox.accept(from.nodeId(), replica.createPage(message));
             } else if (message.kind().isRequest()) {
                 // A sender with a different member list may mistake a worker for a voter
-                if (recovery.isDone() && voters.all().contains(self.nodeId())) {
+                if (recovery.isDone() && (voters.all().contains(self.nodeId()) || from.equals(self))) {
                     outbox.accept(from.nodeId(), replica.respond(message));
                 }
             } else if (message.requester() == self.incarnation()) {
@@ -123,7 +124,7 @@ final class JobNode {
         if (call == null || call.proposal.result.isDone()) {
             return;
         }
-        if (call.proposal.onResponse(from, response, voters.quorum(), this::isReplaced, now)) {
+        if (call.proposal.onResponse(from, response, call.requiredResponses, this::isReplaced, now)) {
             callsByRound.remove(response.round());
             send(call, now.nanos());
         } else if (call.proposal.result.isDone()) {
@@ -174,7 +175,7 @@ final class JobNode {
             return;
         }
         // An instance that cannot acquire a job's lock would claim ticks that it cannot run
-        if (voters.reachable().size() < voters.quorum() || !canLock.getAsBoolean()) {
+        if (voters.targets().size() < voters.requiredResponses() || !canLock.getAsBoolean()) {
             call.retryAt = now + POLL_INTERVAL_NANOS;
             return;
         }
@@ -186,9 +187,10 @@ final class JobNode {
     private void send(Call call, long now) {
         JobMessage request = call.proposal.createRequest(self.incarnation(), ++lastRound);
         callsByRound.put(request.round(), call);
+        call.requiredResponses = voters.requiredResponses();
         call.sentAt = now;
         call.retryAt = now + RETRY_INTERVAL_NANOS * call.proposal.attempts();
-        voters.reachable().forEach(voter -> outbox.accept(voter, request));
+        voters.targets().forEach(voter -> outbox.accept(voter, request));
     }
 
     private boolean checkCompletedOrTimedOut(Call call, long now) {

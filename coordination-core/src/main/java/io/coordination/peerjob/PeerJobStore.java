@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps jobs in the memory of a majority of the voters. Reads and changes are linearizable as long as a majority is
@@ -58,6 +59,8 @@ public final class PeerJobStore implements JobStore {
     private final Map<String, List<JobMessage>> outgoing = new TreeMap<>();
     private final JobNode node;
 
+    private volatile Voters voters;
+
     /**
      * Must be created before the channel opens its links.
      *
@@ -75,9 +78,10 @@ public final class PeerJobStore implements JobStore {
         this.group = group;
         this.channel = channel;
         this.time = time;
+        this.voters = currentVoters();
         this.node = new JobNode(
                 self,
-                currentVoters(),
+                voters,
                 group.longestGrant(),
                 canLock,
                 (to, message) -> getOrCreateOutgoingQueue(to).add(message));
@@ -157,6 +161,17 @@ public final class PeerJobStore implements JobStore {
         }
     }
 
+    @Override
+    public @Nullable String warning() {
+        Voters snapshot = voters;
+        return snapshot.needsVotersWithoutStore()
+                ? "The voters " + snapshot.withoutStore()
+                        + " keep no jobs, and the remaining voters are not a majority."
+                        + " A tick may run twice, and the history may be lost."
+                        + " Give all voters the starter's JobStore, and keep a minimumHold until then."
+                : null;
+    }
+
     /** Returns the median of the linked voters' clocks, so that all instances follow the same clock. */
     Instant now() {
         List<Duration> offsets = new ArrayList<>();
@@ -181,6 +196,7 @@ public final class PeerJobStore implements JobStore {
             return;
         }
         Voters snapshot = currentVoters();
+        voters = snapshot;
         stepper.act(now -> {
             node.updateVoters(snapshot);
             if (node.isInUse()
@@ -194,14 +210,25 @@ public final class PeerJobStore implements JobStore {
     }
 
     private Voters currentVoters() {
+        // Check both before and after listing the members, so that a link that opens or closes in between does not
+        // appear to lack the store
+        Set<String> receivers =
+                group.voters().stream().filter(this::hasJobStore).collect(Collectors.toSet());
         Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
+        Set<String> withoutStore = new TreeSet<>();
         for (Member member : channel.members()) {
             if (member.linked() != null) {
-                reachable.add(member.node());
+                boolean hasJobStore = receivers.contains(member.node()) || hasJobStore(member.node());
+                (hasJobStore ? reachable : withoutStore).add(member.node());
             }
         }
         reachable.retainAll(group.voters());
-        return new Voters(group.voters(), reachable);
+        withoutStore.retainAll(group.voters());
+        return new Voters(self.nodeId(), group.voters(), reachable, withoutStore);
+    }
+
+    private boolean hasJobStore(String voter) {
+        return channel.hasReceiver(voter, DESTINATION);
     }
 
     private void onMessage(ProcessId from, Body body) throws MalformedMessageException {

@@ -51,6 +51,7 @@ final class Recovery {
     /** Returns the time at which the next tick is due. The first call starts the recovery. */
     long tick(Voters voters, long now) {
         deadline = Math.min(deadline, now + timeout);
+        pending.keySet().removeAll(voters.withoutStore());
         long due = deadline > now ? deadline : Alarm.NEVER;
         for (String voter : voters.reachable()) {
             Cursor cursor = pending.computeIfPresent(voter, (key, next) -> requestIfDue(voter, next, now));

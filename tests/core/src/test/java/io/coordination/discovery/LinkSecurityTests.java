@@ -212,15 +212,28 @@ class LinkSecurityTests {
 
     @Test
     void registrationWithoutTlsKeyIsRefused() {
-        ProcessId old = new ProcessId("old", 1);
-        register(old, "1 - " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
-        startChannel(old);
+        register(new ProcessId("old", 1), "1 - " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
         SimulatedInstance a = cluster.start("a");
 
         cluster.advance(2_000);
 
-        assertThat(linkedNodeIds(a)).isEmpty();
         assertThat(a.members().get(0).problem()).contains("release 0.2", "Update one release at a time");
+    }
+
+    @Test
+    void contactWithLegacyEncryptionIsRefused() {
+        ProcessId first = new ProcessId("a", 1);
+        ProcessId second = new ProcessId("b", 1);
+        Encryption legacy = new Encryption.Legacy(true);
+        PeerChannel a = startChannel(first);
+        PeerChannel b = startChannel(second);
+
+        a.discovered(List.of(new Contact(second, List.of(InMemoryNetwork.address("b")), Secret.of(SECRET), legacy)));
+        b.discovered(List.of(new Contact(first, List.of(InMemoryNetwork.address("a")), Secret.of(SECRET), legacy)));
+        cluster.advance(2_000);
+
+        assertThat(a.counts().opened()).isZero();
+        assertThat(a.members().get(0).problem()).contains("release 0.2");
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coordination.channel.Body;
+import io.coordination.channel.Cause;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.job.JobStore;
 import io.coordination.job.JobStore.Change;
@@ -136,6 +137,35 @@ class PeerJobStoreTests {
 
         assertThatThrownBy(() -> write("a", 0)).hasMessageContaining("until it can acquire locks");
         assertThat(write("b", 0)).isTrue();
+    }
+
+    @Test
+    void jobsKeepRunningBesideVotersWithoutStore() {
+        cluster.startWithoutStore("b", "c");
+        cluster.start("a");
+        assertThat(write("a", 0)).isTrue();
+        assertThat(cluster.store("a").warning()).contains("The voters [b, c] keep no jobs");
+
+        cluster.stop("b");
+        assertThat(write("a", 1)).isTrue();
+        cluster.start("b");
+        assertThat(write("b", 2)).isTrue();
+        assertThat(cluster.store("a").warning()).isNull();
+        assertThat(cluster.channel("c").counts().refused(Cause.DESTINATION)).isZero();
+
+        cluster.stop("c");
+        cluster.start("c");
+        assertThat(readVersion("c")).isEqualTo(3);
+    }
+
+    @Test
+    void workerKeepsItsJobsWhileNoVoterHasAStore() {
+        cluster.startWithoutStore("a", "b", "c");
+        cluster.start("worker");
+
+        assertThat(write("worker", 0)).isTrue();
+        assertThat(readVersion("worker")).isOne();
+        assertThat(cluster.store("worker").warning()).contains("[a, b, c]");
     }
 
     @Test

@@ -120,7 +120,7 @@ final class VoterWalk {
 
         Node(String name, long incarnation) {
             id = new ProcessId(name, incarnation);
-            Voters voterSet = new Voters(voters, new TreeSet<>(voters));
+            Voters voterSet = new Voters(name, voters, new TreeSet<>(voters), Set.of());
             protocol = new JobNode(id, voterSet, Duration.ofHours(1), () -> true, this::send);
         }
 

@@ -221,7 +221,7 @@ public final class TransactionFence {
         }
     }
 
-    /** A second data source with the same login may be read-only, or have another role. */
+    /** A second data source with the same login may be read-only. */
     private Access access(Session jdbc) {
         Access access = database.access(jdbc);
         return access == Access.DIRECT && !database.isUsedBy(transaction) ? Access.UNCERTAIN : access;

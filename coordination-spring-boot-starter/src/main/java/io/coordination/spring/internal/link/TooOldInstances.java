@@ -4,6 +4,7 @@ import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
 import io.coordination.channel.PeerChannel;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,8 +35,9 @@ public final class TooOldInstances {
     }
 
     static void warnWhenLinked(PeerChannel links) {
+        WarningLimit warnings = new WarningLimit();
         Object unused = links.watch(change -> {
-            if (change.linked() != null && links.isTooOld(change.now().node())) {
+            if (change.linked() != null && links.isTooOld(change.now().node()) && warnings.once(change.linked())) {
                 log.warn("{} {}", describe(change.now().node()), REMEDY);
             }
         });
