@@ -4,7 +4,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
-import io.coordination.operation.OperationContext;
+import io.coordination.operation.InterceptedCall;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,9 +34,10 @@ final class AttemptLocks {
     }
 
     /** Returns the locks of a step that is about to begin on the calling thread. */
-    List<Resource> collectLocks(OperationContext step) {
+    List<Resource> collectLocks(InterceptedCall step) {
         Set<Resource> locks = new LinkedHashSet<>();
-        step.lease()
+        step.context()
+                .lease()
                 .ifPresent(stepLease -> stepLease.byResource().values().forEach(held -> locks.add(held.resource())));
         for (Lease enclosing :
                 manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {
@@ -46,7 +47,9 @@ final class AttemptLocks {
                     && locks.add(lock)
                     && retainedLeases.stream()
                             .noneMatch(lease -> lease.resource().equals(lock))) {
-                retainedLeases.add(enclosing.reenter());
+                Lease retained = enclosing.reenter();
+                retainedLeases.add(retained);
+                step.shareLease(retained);
             }
         }
         definitions.addLockNames(locks.stream().map(Resource::name).toList());

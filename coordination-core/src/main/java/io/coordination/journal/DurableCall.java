@@ -9,6 +9,8 @@ import io.coordination.operation.OperationInterceptor;
 import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.Rollback;
 import io.coordination.operation.RollbackContext;
+import io.coordination.operation.internal.CommittingCall;
+import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.List;
@@ -45,8 +47,6 @@ final class DurableCall implements JournaledInterceptor {
      * flight.
      */
     private boolean mayStillCommit;
-
-    private volatile Journal.@Nullable Transaction enclosingTransaction;
 
     DurableCall(InterceptedCall call, CallArguments arguments, JournalComponents components) {
         this.call = call;
@@ -123,7 +123,7 @@ final class DurableCall implements JournaledInterceptor {
                 call.id(),
                 hasId,
                 Objects.requireNonNullElse(call.operation().key(), ""),
-                attempt().locks.collectLocks(call.context()),
+                attempt().locks.collectLocks(call),
                 toText(arguments.values()),
                 fingerprint.exact(),
                 definition.rollback() != null,
@@ -140,13 +140,12 @@ final class DurableCall implements JournaledInterceptor {
     }
 
     private boolean hasSucceeded() {
-        Journal.Transaction transaction = enclosingTransaction;
         for (InterceptedCall current = call; current != null && current.outer() != null; current = current.outer()) {
             if (!current.hasSucceeded()) {
                 return false;
             }
         }
-        return transaction == null || !transaction.isRolledBackToSavepoint();
+        return true;
     }
 
     /** The result is stored only if duplicate calls or the rollback of a nested step need it. */
@@ -166,6 +165,24 @@ final class DurableCall implements JournaledInterceptor {
                 throw createAbortedException();
             }
         }
+    }
+
+    @Override
+    public Result resolveCommit(Result result) {
+        if (!isRoot) {
+            return result;
+        }
+        outermostInterceptor.resolveCommit(result);
+        // A repeated call could not get this result
+        return result.failure() == null && ((CommittingCall) call.context()).commitState() == Commit.ROLLED_BACK
+                ? new Result(
+                        result.value(),
+                        new DurableOperationException(
+                                DurableOperationException.Reason.ABORTED,
+                                "The operation " + call.id() + " is undone because its transaction was rolled back."
+                                        + " Throw an exception to report the reason to the caller.",
+                                null))
+                : result;
     }
 
     @Override
@@ -198,7 +215,6 @@ final class DurableCall implements JournaledInterceptor {
             return result;
         }
         try {
-            enclosingTransaction = call.isAsync() ? null : components.journal().transaction();
             // Commit separately: in an enclosing transaction, a crash would lose the result that the rollback needs
             if (stepTransaction == null || stepTransaction.isCompleting() && !stepTransaction.isCommitted()) {
                 End end = components.journal().end(End.success(intent().id(), toJson(result.value())));

@@ -1,6 +1,8 @@
 package io.coordination.journal;
 
 import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.internal.CommittingCall;
+import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
@@ -22,6 +24,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private final InterceptedCall call;
+    private final CommittingCall commit;
     private final Function<@Nullable Object, String> toJson;
     private final JournalComponents components;
     private final RunningAttempt attempt;
@@ -30,7 +33,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     /** The transaction begun by the body, if it contains the verdict. */
     private Journal.@Nullable Transaction ownTransaction;
 
-    private @Nullable Object committedValue;
+    private @Nullable RuntimeException lookupFailure;
 
     /** The verdict to write after the commit of a transaction that cannot contain it. */
     private @Nullable End deferredSuccess;
@@ -43,6 +46,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     OutermostInterceptor(
             InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
         this.call = call;
+        this.commit = (CommittingCall) call.context();
         this.toJson = toJson;
         this.components = components;
         this.attempt =
@@ -57,6 +61,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     /** Commits a root step without a rollback, unless the attempt already has a root step. */
     void ensureRootStep() {
         beginLock.run(() -> {
+            lookUpCommit();
             if (!attempt.queryState(Attempt::hasBegun)) {
                 String id = attempt.rootId();
                 String key = Objects.requireNonNullElse(call.operation().key(), "");
@@ -67,7 +72,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
                         call.id(),
                         false,
                         key,
-                        attempt.locks.collectLocks(call.context()),
+                        attempt.locks.collectLocks(call),
                         "",
                         "",
                         false,
@@ -87,40 +92,62 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     @Override
     public void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result) {
-        if ((ownTransaction != null && !ownTransaction.isCompleting()) || !attempt.queryState(Attempt::hasBegun)) {
+        // Other advice may repeat the method after a failed commit
+        lookUpCommit();
+        if (ownTransaction != null || !attempt.queryState(Attempt::hasBegun)) {
             return;
         }
-        if (ownTransaction != null) {
-            // Other advice may repeat the method after a failed commit
-            attempt.resolveVerdict();
-            if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS) {
-                return;
-            }
-        }
         String json = toJson.apply(result);
-        if (!call.beginCommit()) {
+        if (!commit.tryBeginCommit(result, null) || !call.beginCommit()) {
             throw call.context().cancellation() instanceof RuntimeException cancellation
                     ? cancellation
                     : new CancellationException(
                             "The operation " + LogText.of(call.id()) + " was cancelled before its commit.");
         }
         ownTransaction = transaction;
-        committedValue = result;
         transaction.beforeCommit(attempt::ensureNotAborted);
         attempt.recordSuccessWithCommit(transaction, attempt.success(json));
     }
 
+    /** The verdict in the journal tells how the commit has ended, regardless of what the commit returned or threw. */
+    private void lookUpCommit() {
+        if (ownTransaction == null || !ownTransaction.isCompleting()) {
+            return;
+        }
+        attempt.resolveVerdict();
+        Attempt.Verdict verdict = attempt.queryState(Attempt::verdict);
+        if (verdict == Attempt.Verdict.OPEN) {
+            ownTransaction = null;
+            commit.onCommitEnded(Commit.ROLLED_BACK);
+        } else if (verdict == Attempt.Verdict.SUCCESS) {
+            commit.onCommitEnded(Commit.COMMITTED);
+        } else {
+            throw attempt.notCommittedError(null);
+        }
+    }
+
+    @Override
+    public Result resolveCommit(Result result) {
+        try {
+            lookUpCommit();
+        } catch (RuntimeException failure) {
+            lookupFailure = failure;
+        }
+        return result;
+    }
+
     @Override
     public Result afterBody(Result result) {
-        if (!attempt.queryState(Attempt::hasBegun)) {
-            return result;
+        RuntimeException unresolved = lookupFailure;
+        lookupFailure = null;
+        if (unresolved != null) {
+            return result.failure() instanceof DurableOperationException
+                    ? result
+                    : new Result(
+                            null, attempt.notCommittedError(Objects.requireNonNullElse(result.failure(), unresolved)));
         }
-        Journal.Transaction bodyTransaction = ownTransaction;
-        ownTransaction = null;
         try {
-            return bodyTransaction == null
-                    ? recordSuccess(result)
-                    : bodyTransaction.isCompleting() ? resolveResultFromVerdict(result) : result;
+            return ownTransaction == null && attempt.queryState(Attempt::hasBegun) ? recordSuccess(result) : result;
         } catch (RuntimeException | Error failure) {
             return new Result(null, failure);
         }
@@ -192,39 +219,6 @@ final class OutermostInterceptor implements JournaledInterceptor {
             InterruptibleThread.interruptAgain();
             return false;
         }
-    }
-
-    /** The verdict in the journal decides the result, regardless of what the commit returned or threw. */
-    private Result resolveResultFromVerdict(Result result) {
-        try {
-            attempt.resolveVerdict();
-        } catch (RuntimeException journalFailure) {
-            throw attempt.notCommittedError(Objects.requireNonNullElse(result.failure(), journalFailure));
-        }
-        Attempt.Verdict verdict = attempt.queryState(Attempt::verdict);
-        if (verdict == Attempt.Verdict.SUCCESS) {
-            if (result.failure() == null) {
-                return result;
-            }
-            log.warn(
-                    "The operation {} has succeeded, because its transaction was committed before this failure",
-                    call.id(),
-                    result.failure());
-            return new Result(committedValue, null);
-        }
-        if (verdict != Attempt.Verdict.OPEN) {
-            throw result.failure() instanceof DurableOperationException durableFailure
-                    ? durableFailure
-                    : attempt.notCommittedError(result.failure());
-        }
-        if (result.failure() == null) {
-            throw new DurableOperationException(
-                    DurableOperationException.Reason.ABORTED,
-                    "The operation " + call.id() + " is undone because its transaction was rolled back."
-                            + " Throw an exception to report the reason to the caller.",
-                    null);
-        }
-        return result;
     }
 
     @Override

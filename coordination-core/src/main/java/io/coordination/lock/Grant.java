@@ -68,6 +68,9 @@ final class Grant implements WaitOutcome {
     /** Whether the application has asked for the token. */
     volatile boolean isTokenExposed;
 
+    /** Null unless an operation keeps the grant. */
+    volatile @Nullable GrantUsers users;
+
     /** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
 

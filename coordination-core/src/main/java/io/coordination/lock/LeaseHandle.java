@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
@@ -71,6 +72,7 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
             TimeSource time,
             Function<Resource, Stripe> stripes,
             ThreadFrames frames,
+            AtomicBoolean hasSharedLeases,
             WorkListeners workListeners,
             HoldLimit holdLimit,
             UnaryOperator<Runnable> callbackDispatcher) {}
@@ -171,6 +173,17 @@ final class LeaseHandle implements FenceableLease, ThreadConfinement {
     @Override
     public boolean isRetained() {
         return isRetained;
+    }
+
+    @Override
+    public void share(Sharing sharing) {
+        manager.hasSharedLeases.set(true);
+        GrantUsers users;
+        synchronized (grant) {
+            users = Objects.requireNonNullElseGet(grant.users, GrantUsers::new);
+            grant.users = users;
+        }
+        users.add(this, sharing);
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -84,6 +85,7 @@ final class StripedLockManager implements DistributedLockManager {
                 time,
                 this::stripe,
                 frames,
+                new AtomicBoolean(),
                 new WorkListeners(builder.workListeners, builder.fencing, configured::needsFencingWarning, time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
@@ -111,7 +113,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Optional<Lease> tryAcquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease reentered = frames.reenter(resource);
+        Lease reentered = reenter(resource, options);
         if (reentered != null) {
             return Optional.of(prepareForWork(reentered));
         }
@@ -132,8 +134,29 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
+    private @Nullable Lease reenter(Resource resource, LockOptions options) {
         Lease reentered = frames.reenter(resource);
+        return reentered == null ? enterShared(resource, options.permits(), true) : reentered;
+    }
+
+    /** Enters a lease that an operation keeps for the calling thread, or returns null if there is none. */
+    private @Nullable Lease enterShared(Resource resource, int permits, boolean isBlocking) {
+        Lease entered = null;
+        for (int i = 0;
+                i < permits
+                        && entered == null
+                        && handleContext.hasSharedLeases().get();
+                i++) {
+            Resource candidate = permits == 1 ? resource : new Permit(resource, i, permits).resource();
+            Grant grant = stripe(candidate).read(candidate, ResourceLock::held);
+            GrantUsers users = grant == null ? null : grant.users;
+            entered = users == null ? null : users.tryEnter(isBlocking);
+        }
+        return entered;
+    }
+
+    private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
+        Lease reentered = reenter(resource, options);
         if (reentered != null) {
             return reentered;
         }
@@ -167,6 +190,10 @@ final class StripedLockManager implements DistributedLockManager {
     @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
     private CompletableFuture<Lease> doAcquireAsync(
             Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
+        Lease shared = enterShared(resource, options.permits(), false);
+        if (shared != null) {
+            return CompletableFuture.completedFuture(shared);
+        }
         Waiter waiter = beginAcquisition(resource, options);
         CompletableFuture<Lease> result = new CompletableFuture<>();
         if (waiter.isDone()) {

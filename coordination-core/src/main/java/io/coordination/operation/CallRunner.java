@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import io.coordination.lock.LeaseLostException;
 import io.coordination.operation.OperationInterceptor.Result;
+import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.SanitizingLogger;
@@ -164,7 +165,13 @@ final class CallRunner {
 
         private void joinTransaction() {
             try {
-                threads.joinTransaction(call, committed -> new Execution(call, false).onTransactionEnded(committed));
+                threads.joinTransaction(
+                        call,
+                        () -> stepLock.runStep((now, effects) -> {
+                            lifecycle.onCallerRolledBack(call, now, effects);
+                            return call;
+                        }),
+                        committed -> new Execution(call, false).onTransactionEnded(committed));
             } catch (RuntimeException | Error ex) {
                 log.error("{} could not join the transaction of its caller", call, ex);
             }
@@ -221,47 +228,52 @@ final class CallRunner {
         private @Nullable Step onBodyExit(
                 int attempt, boolean bodyStarted, @Nullable Object value, @Nullable Throwable thrown) {
             OperationInterceptor interceptor = call.interceptor;
-            Result bodyResult = reconcileWithCommit(new Result(value, thrown));
-            Result effectiveResult = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
+            BodyOutcome body = !bodyStarted
+                    ? BodyOutcome.NOT_STARTED
+                    : thrown == null ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED;
+            Result result = new Result(value, thrown);
+            AttemptOutcome decided = decide(body, interceptor == null ? result : interceptor.resolveCommit(result));
+            AttemptOutcome outcome = interceptor == null
+                    ? decided
+                    : decided.withFailure(interceptor
+                            .afterBody(new Result(decided.value(), decided.failure()))
+                            .failure());
             if (bodyStarted) {
                 call.needsNoRollback = (attempt == 1 || call.needsNoRollback)
-                        && call.operation.needsNoRollbackAfter(bodyResult.failure())
-                        && effectiveResult.failure() == bodyResult.failure()
+                        && call.operation.needsNoRollbackAfter(thrown)
+                        && outcome.failure() == thrown
                         && !call.isCancelled();
             }
             // A caller in a transaction gets the failure long before the operation ends
             if (interceptor != null && call.needsNoRollback && attempt > call.options.retries()) {
                 interceptor.skipRollback();
             }
-            return offloadIfCallerReleased(report((now, effects) -> lifecycle.onBodyExited(
-                    call, attempt, bodyStarted, effectiveResult.value(), effectiveResult.failure(), now, effects)));
+            return offloadIfCallerReleased(
+                    report((now, effects) -> lifecycle.onBodyExited(call, attempt, outcome, now, effects)));
         }
 
-        /** A failure after the commit of the body's own transaction, such as a lost lease, must not undo the operation. */
-        private Result reconcileWithCommit(Result result) {
-            Result committed = call.committed;
-            call.committed = null;
-            if (committed == null || result.failure() == null) {
-                return result;
-            }
-            Throwable methodFailure = committed.failure();
-            if (methodFailure == null) {
-                log.warn(
-                        "{} has succeeded, because its transaction was committed before this failure",
-                        call,
-                        result.failure());
-                return committed;
-            }
-            if (call.operation.rollback() != null
-                    && !call.operation.needsNoRollbackAfter(methodFailure)
+        private AttemptOutcome decide(BodyOutcome body, Result result) {
+            AttemptOutcome outcome = stepLock.runLocked(() -> call.requireRun()
+                    .commit
+                    .decide(
+                            body,
+                            result,
+                            () -> new OperationCancelledException(call, "its transaction was rolled back")));
+            Throwable failure = result.failure();
+            if (failure != null && outcome.failure() == null) {
+                log.warn("{} has succeeded, because its transaction was committed before this failure", call, failure);
+            } else if (failure != null
+                    && call.commitState() == Commit.COMMITTED
+                    && call.operation.rollback() != null
+                    && !call.operation.needsNoRollbackAfter(failure)
                     && committedFailures.once(call.name())) {
                 log.warn(
                         "The operation {} is undone after a {}, although its transaction was committed. Name that exception in"
                                 + " rollbackFor of @Transactional, or in noRollbackFor of @AtomicOperation. This is logged once.",
                         call.name(),
-                        methodFailure.getClass().getName());
+                        failure.getClass().getName());
             }
-            return result;
+            return outcome;
         }
 
         /** An outer body that can still succeed must not go on before the rollback of its nested operation. */

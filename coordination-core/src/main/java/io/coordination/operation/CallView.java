@@ -1,5 +1,7 @@
 package io.coordination.operation;
 
+import io.coordination.lock.Lease;
+import io.coordination.operation.OperationInterceptor.Result;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,7 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public @Nullable InterceptedCall outer() {
-        return !call.isForRollback && call.outer instanceof OperationCall<?> outer ? new CallView(outer) : null;
+        return call.saga instanceof OperationCall<?> saga ? new CallView(saga) : null;
     }
 
     @Override
@@ -73,7 +75,17 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public boolean beginCommit() {
-        return call.owner.beginCommit(call);
+        call.owner.awaitNested(call);
+        return call.owner.withLock(() -> {
+            OperationRun run = call.requireRun();
+            run.commit.isRecorded = run.commit.isSucceeding() || run.beginCommit(new Result(null, null));
+            return run.commit.isRecorded;
+        });
+    }
+
+    @Override
+    public void shareLease(Lease lease) {
+        call.owner.shareLease(call, lease);
     }
 
     @Override

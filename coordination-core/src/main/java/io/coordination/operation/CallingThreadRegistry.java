@@ -1,13 +1,15 @@
 package io.coordination.operation;
 
+import io.coordination.Transactions;
+import io.coordination.lock.Lease;
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.operation.internal.OperationTransactions;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks, for each thread, which operation it is running and which operations participate in its transactions. A
- */
+/** Tracks, for each thread, which operation it is running and which operations participate in its transactions. */
 final class CallingThreadRegistry {
 
     private final StepLock stepLock;
@@ -38,22 +40,31 @@ final class CallingThreadRegistry {
         return caller == null ? null : caller.get();
     }
 
-    /** Enlists an operation whose body is about to run in the calling thread's transaction, if there is one. */
-    void joinTransaction(OperationCall<?> call, Consumer<Boolean> onCompletion) {
-        Runnable unregister = call.surrounding.transactions().join(committed -> {
+    /**
+     * Enlists an operation whose body is about to run in the calling thread's transaction, if there is one. Outside of
+     * it, the operation still shares the keys of the thread's suspended or ended transactions.
+     */
+    void joinTransaction(OperationCall<?> call, Runnable onSavepointRollback, Consumer<Boolean> onCompletion) {
+        Consumer<Boolean> onEnd = committed -> {
             leaveTransaction(call);
             onCompletion.accept(committed);
-        });
-        if (unregister == null) {
+        };
+        Transactions transactions = call.surrounding.transactions();
+        Runnable unregister = transactions instanceof OperationTransactions withSavepoints
+                ? withSavepoints.join(onSavepointRollback, onEnd)
+                : transactions.join(onEnd);
+        TransactionalCaller existing = findCaller();
+        if (unregister == null && existing == null) {
             return;
         }
-        TransactionalCaller existing = findCaller();
         TransactionalCaller caller = existing == null ? new TransactionalCaller() : existing;
         callers.set(new WeakReference<>(caller));
         stepLock.runLocked(() -> {
             call.unregisterTransaction = unregister;
             call.caller = caller;
-            call.requireRun().joinTransaction(call.lease != null);
+            if (unregister != null) {
+                call.requireRun().joinTransaction(call.lease != null);
+            }
             caller.enter(call);
             String key = call.operation.key();
             if (call.key == null && key != null && call.operation.isAsync()) {
@@ -66,7 +77,7 @@ final class CallingThreadRegistry {
 
     /** Unregisters a finished operation, which no longer needs to be notified when its transaction completes. */
     void unregisterFromTransaction(OperationCall<?> call) {
-        Runnable unregister = call.unregisterTransaction == null ? null : leaveTransaction(call);
+        Runnable unregister = call.caller == null ? null : leaveTransaction(call);
         if (unregister != null) {
             unregister.run();
         }
@@ -137,6 +148,32 @@ final class CallingThreadRegistry {
         OperationTask enclosing = current.get();
         // Operations with the same key never overlap, and the body of an asynchronous one may still be running
         stepLock.awaitUninterruptibly(() -> !caller.isRunning(key, enclosing));
-        return stepLock.runLocked(() -> caller.isHoldingKey(key)) ? null : key;
+        boolean isHeld = stepLock.runLocked(() -> {
+            OperationTask holder = stepLock.lifecycle.scheduler.registry.queue.holder(key);
+            return caller.isHoldingKey(key) || holder != null && holder.awaitsTransaction && holder.caller == caller;
+        });
+        return isHeld ? null : key;
+    }
+
+    /** Lets the rest of the call's saga or transaction enter the lease. */
+    void shareLease(OperationTask call, Lease lease) {
+        for (Lease handle : lease.byResource().values()) {
+            if (handle instanceof FenceableLease known) {
+                known.share(isBlocking -> stepLock.runLocked(() -> isKeptForCallingThread(call, isBlocking)));
+            }
+        }
+    }
+
+    /** A request that does not block can wait for the end of the saga, unless the saga itself is reactive. */
+    private boolean isKeptForCallingThread(OperationTask call, boolean isBlocking) {
+        OperationTask keeper = call;
+        while (keeper.report != null && keeper.outer != null) {
+            keeper = keeper.outer;
+        }
+        OperationTask running = current.get();
+        if (running != null && running.isWithin(keeper)) {
+            return isBlocking || keeper != call && running.operation.hasNonBlockingCaller();
+        }
+        return isBlocking && keeper.awaitsTransaction && keeper.caller == findCaller();
     }
 }

@@ -1,6 +1,8 @@
 package io.coordination.operation;
 
+import io.coordination.lock.Lease;
 import io.coordination.operation.ResultFuture.Milestone;
+import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SystemScheduler;
@@ -289,9 +291,9 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 call.name(),
                 call.thread,
                 name);
-        if (call.requireRun().isCommitting) {
+        if (call.requireRun().commit.method != null) {
             // Its own thread ends it, and tells the caller what has happened
-            call.markCommitInDoubt();
+            call.requireRun().commit.isInDoubt = true;
         } else {
             lifecycle.forceEnd(call, now, effects);
         }
@@ -362,17 +364,19 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     }
 
     @Override
-    public boolean beginCommit(OperationCall<?> call) {
+    public void awaitNested(OperationCall<?> call) {
         runner.awaitNested(call);
-        return withLock(() -> call.requireRun().beginCommit());
     }
 
     @Override
-    public void onOwnTransactionRolledBack(OperationCall<?> call) {
+    public void shareLease(OperationCall<?> call, Lease lease) {
+        threads.shareLease(call, lease);
+    }
+
+    @Override
+    public void onCommitEnded(OperationCall<?> call, Commit state) {
         stepLock.runStep((now, effects) -> {
-            call.requireRun()
-                    .onOwnTransactionRolledBack(
-                            new OperationCancelledException(call, "its transaction was rolled back"));
+            call.requireRun().commit.end(state);
             effects.wakeAt(call.requireRun().wakeAt());
             return call;
         });

@@ -15,7 +15,6 @@ record DependencyResolver(OperationRegistry registry) {
      * completion keep waiting.
      */
     void onFailure(OperationTask task, Completion completion) {
-        task.failed = true;
         List<OperationTask.DependencyEdge> edges = task.takeDependents();
         List<OperationTask.DependencyEdge> remainingEdges = new ArrayList<>(edges);
         remainingEdges.removeIf(OperationTask.DependencyEdge::needsSuccess);

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.Internal;
+import io.coordination.lock.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,11 +72,14 @@ public interface InterceptedCall {
 
     /**
      * Waits for the nested operations that are still running. After that, no timeout or cancellation can end this
-     * attempt.
+     * attempt, and it has no further steps.
      *
      * @return false if the call had already been cancelled
      */
     boolean beginCommit();
+
+    /** Lets the rest of the saga or the transaction enter a lease that is kept until the outermost call has ended. */
+    default void shareLease(Lease lease) {}
 
     /** {@return the exception for a call whose id is already in use} */
     OperationRejectedException createDuplicateException(String message);

@@ -61,6 +61,7 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Sl
         }
         OperationTask task = ((Wait.OnOperation) blocker).task();
         return scheduler.findUnmetDependency(call, outer) != task
+                && outer.findConcurrentWithLock(call.operation.lock()) != task
                 && (call.key == null || outer.findConcurrentWithKey(call.key) != task);
     }
 

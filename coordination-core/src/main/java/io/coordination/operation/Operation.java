@@ -263,6 +263,16 @@ public final class Operation<T extends @Nullable Object> {
         return settings.rollback != null && settings.interceptor == null;
     }
 
+    /**
+     * {@return whether the application has declared a rollback}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasRollback() {
+        return settings.interceptor == null ? settings.rollback != null : settings.interceptor.hasRollback();
+    }
+
     /** Returns the result, or the stage that completes with it if the operation {@link #isAsync}. */
     @Nullable
     Object run(OperationContext context) throws Exception {

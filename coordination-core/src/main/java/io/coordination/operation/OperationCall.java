@@ -51,11 +51,13 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         /** See {@link LockWaits}. */
         void onLockAcquired(OperationCall<?> call);
 
-        /** See {@link InterceptedCall#beginCommit}. */
-        boolean beginCommit(OperationCall<?> call);
+        void awaitNested(OperationCall<?> call);
 
-        /** See {@link CommittingCall#onRollback}. */
-        void onOwnTransactionRolledBack(OperationCall<?> call);
+        /** See {@link CommittingCall#onCommitEnded}. */
+        void onCommitEnded(OperationCall<?> call, Commit state);
+
+        /** Lets the rest of the call's saga or transaction enter a lease that the call keeps. */
+        void shareLease(OperationCall<?> call, Lease lease);
 
         /**
          * Retains the id of a finished operation after that id was exposed to the application, because other operations
@@ -78,6 +80,8 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     /** The leases of nested operations that may still be rolled back. */
     private List<CallLease> retainedLeases = List.of();
+
+    private boolean hasReleasedLeases;
     /** Signaled when the operation is granted an execution slot. Null if no thread is waiting for that. */
     @Nullable
     Condition grantedCondition;
@@ -106,9 +110,6 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     volatile @Nullable RunningBody runningBody;
     volatile @Nullable RunningBody runningRollback;
     volatile @Nullable String thread;
-
-    /** How the body's method had ended when its own transaction was committed; null if none was. */
-    volatile OperationInterceptor.@Nullable Result committed;
 
     OperationCall(
             Owner owner,
@@ -228,33 +229,18 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     }
 
     @Override
-    public boolean tryBeginCommit() {
-        return owner.withLock(() -> requireRun().beginOwnCommit());
+    public boolean tryBeginCommit(@Nullable Object value, @Nullable Throwable failure) {
+        return owner.withLock(() -> requireRun().beginCommit(new OperationInterceptor.Result(value, failure)));
     }
 
     @Override
-    public boolean isCommitting() {
-        return owner.withLock(() -> requireRun().isCommitting);
+    public Commit commitState() {
+        return owner.withLock(() -> requireRun().commit.state);
     }
 
     @Override
-    public void onCommitAfterReturn(@Nullable Object value) {
-        committed = new OperationInterceptor.Result(value, null);
-    }
-
-    @Override
-    public void onCommitAfterFailure(Throwable failure) {
-        committed = new OperationInterceptor.Result(null, failure);
-    }
-
-    @Override
-    public void onRollback() {
-        owner.onOwnTransactionRolledBack(this);
-    }
-
-    @Override
-    public void markCommitInDoubt() {
-        isCommitInDoubt = true;
+    public void onCommitEnded(Commit state) {
+        owner.onCommitEnded(this, state);
     }
 
     @Override
@@ -272,7 +258,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     public @Nullable Throwable cancellation() {
         OperationCall<?> current = this;
         while (current != null && current.cancellation == null) {
-            current = current.isForRollback ? null : (OperationCall<?>) current.outer;
+            current = (OperationCall<?>) current.saga;
         }
         return current == null ? null : current.cancellation;
     }
@@ -392,20 +378,19 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     /**
      * Returns the leases to release when the operation is done. A lease that a later rollback may still need is
-     * transferred to the outer operation. Must be called under the executor's lock.
+     * transferred to the saga. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
         List<CallLease> toRelease = retainedLeases;
         retainedLeases = List.of();
-        OperationCall<?> parent =
-                requireRun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
-        if (parent != null) {
-            toRelease.forEach(parent::retain);
+        hasReleasedLeases = true;
+        if (requireRun().hasSucceeded() && saga instanceof OperationCall<?> keeper && !keeper.hasReleasedLeases) {
+            toRelease.forEach(keeper::retain);
             toRelease = List.of();
-        }
-        if (parent != null && lease != null && operation.rollback() != null) {
-            parent.retain(lease);
-            return toRelease;
+            if (lease != null && operation.rollback() != null) {
+                keeper.retain(lease);
+                return toRelease;
+            }
         }
         return lease == null ? toRelease : addTo(toRelease, lease);
     }

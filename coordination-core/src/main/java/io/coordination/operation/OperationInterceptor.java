@@ -55,7 +55,12 @@ public interface OperationInterceptor {
         return null;
     }
 
-    /** Called when an attempt has returned or thrown, or its stage has completed. Returns the effective result. */
+    /** Called when an attempt has returned or thrown, or its stage has completed, to look up how its commit has ended. */
+    default Result resolveCommit(Result result) {
+        return result;
+    }
+
+    /** Called to record the decided outcome of an attempt. Returns another failure if the record has failed. */
     Result afterBody(Result result);
 
     /** Called instead of the operation's rollback. */

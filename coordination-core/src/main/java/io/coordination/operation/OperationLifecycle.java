@@ -53,6 +53,10 @@ final class OperationLifecycle {
             settle(task, new Completion(OperationOutcome.SKIPPED, skipCause.toException(), now.nanos()), now, effects);
             return new Admission.Accepted();
         }
+        OperationTask lockHolder = outer.findConcurrentWithLock(task.operation.lock());
+        if (lockHolder != null) {
+            return new Admission.Blocked(new Wait.OnOperation(lockHolder));
+        }
         Wait keyWait = task.key == null ? null : scheduler.tryAcquireKey(task.key, outer);
         if (keyWait != null) {
             return new Admission.Blocked(keyWait);
@@ -62,7 +66,8 @@ final class OperationLifecycle {
         outer.nested = OperationTask.addTo(outer.nested, task);
         outer.addWait(new Wait.OnOperation(task));
         task.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
-        begin(task, task.isForRollback ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
+        task.saga = task.isForRollback || outer.saga == null && outerRun.commit.hasEnded() ? null : outer;
+        begin(task, task.saga == null ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
         return new Admission.Accepted();
     }
 
@@ -104,20 +109,12 @@ final class OperationLifecycle {
     }
 
     /** Called when the body has returned or thrown; see {@link OperationRun#onBodyExited}. */
-    Step onBodyExited(
-            OperationTask task,
-            int attempt,
-            boolean bodyStarted,
-            @Nullable Object value,
-            @Nullable Throwable thrown,
-            Moment now,
-            LifecycleEffects effects) {
+    Step onBodyExited(OperationTask task, int attempt, AttemptOutcome outcome, Moment now, LifecycleEffects effects) {
         lockWaits.onWaitEnded(task);
-        if (thrown != null) {
+        if (outcome.thrown() != null) {
             cancelNested(task, now, effects);
         }
-        return afterTransition(
-                task, task.requireRun().onBodyExited(attempt, bodyStarted, value, thrown, now.nanos()), now, effects);
+        return afterTransition(task, task.requireRun().onBodyExited(attempt, outcome, now.nanos()), now, effects);
     }
 
     Step onNestedExited(OperationTask task, Moment now, LifecycleEffects effects) {
@@ -153,10 +150,20 @@ final class OperationLifecycle {
      */
     Step onTransactionEnded(OperationTask task, boolean committed, Moment now, LifecycleEffects effects) {
         if (!committed) {
-            invalidate(task, "the transaction in which it was called was rolled back", now, effects);
+            onCallerRolledBack(task, now, effects);
         }
         task.awaitsTransaction = false;
         return afterTransition(task, task.requireRun().leaveTransaction(now.nanos()), now, effects);
+    }
+
+    /** Called when the caller's transaction is rolled back, even if only to a savepoint. */
+    void onCallerRolledBack(OperationTask task, Moment now, LifecycleEffects effects) {
+        boolean hadSucceeded = task.requireRun().hasSucceeded();
+        invalidate(task, "the transaction in which it was called was rolled back", now, effects);
+        if (hadSucceeded && task.awaitsTransaction && task.outer == null) {
+            Completion failure = new Completion(OperationOutcome.FAILED, null, now.nanos());
+            task.withAdopted().forEach(undone -> scheduler.registry.retainOutcome(undone, failure));
+        }
     }
 
     private Step afterTransition(OperationTask task, Step next, Moment now, LifecycleEffects effects) {
@@ -164,7 +171,7 @@ final class OperationLifecycle {
         if (run.awaitsTransaction() && !task.awaitsTransaction) {
             notifyCaller(task, now, effects);
             effects.onAwaitingTransaction(task);
-            scheduler.awaitTransaction(task, run.createCompletion(now.nanos()));
+            scheduler.awaitTransaction(task, task.toDependents(run.createCompletion(now.nanos())));
             stallDetector.recordProgress(now.nanos());
         }
         effects.wakeAt(run.wakeAt());
@@ -318,18 +325,14 @@ final class OperationLifecycle {
         if (task.outer != null) {
             endNested(task, run, task.outer);
         }
-        if (completion.isSuccess() && !run.hasSucceeded()) {
-            completion = completion.asFailure();
-            scheduler.registry.retainOutcome(task, completion);
-        }
-        scheduler.finish(task, completion);
+        scheduler.finish(task, task.toDependents(completion));
         stallDetector.recordProgress(now.nanos());
     }
 
     private static void endNested(OperationTask task, OperationRun run, OperationTask outer) {
         OperationRun outerRun = outer.requireRun();
         outer.nested = OperationTask.removeFrom(outer.nested, task);
-        if (run.hasSucceeded() && !outer.isRollback && (outerRun.isBodyRunning() || outerRun.awaitsTransaction())) {
+        if (run.hasSucceeded() && task.saga != null && (outerRun.isBodyRunning() || outerRun.awaitsTransaction())) {
             outerRun.adopt(run);
         }
     }

@@ -1,5 +1,7 @@
 package io.coordination.operation;
 
+import io.coordination.operation.AttemptOutcome.Kind;
+import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.operation.RollbackStack.Compensation;
 import io.coordination.time.Alarm;
@@ -57,16 +59,12 @@ final class OperationRun {
 
     private Phase phase = Phase.BODY;
     private long bodyExitedAt = -1;
-    private @Nullable Throwable bodyFailure;
+    private AttemptOutcome ended = new AttemptOutcome(Kind.FAILED, BodyOutcome.NOT_STARTED, null, null);
     private @Nullable OperationOutcome outcome;
     /** The time at which a body or rollback that was asked to stop is considered abandoned. */
     private long abandonAt = Alarm.NEVER;
 
-    /** Whether the attempt's own transaction or its journal has begun to commit, and so decides the outcome. */
-    boolean isCommitting;
-
-    /** Why a success would not count; null unless the last of the attempt's own transactions was rolled back. */
-    private @Nullable Throwable ownRollback;
+    OwnCommit commit = new OwnCommit();
 
     private boolean abandoned;
     private boolean isInTransaction;
@@ -95,26 +93,23 @@ final class OperationRun {
 
     private Step startNextAttempt() {
         phase = Phase.BODY;
-        ownRollback = null;
+        commit = new OwnCommit();
         attempt++;
         return new Step.Attempt(attempt);
     }
 
-    /**
-     * Records that the body has exited. If it was never invoked ({@code wasInvoked} is false), there is nothing to roll
-     * back. Further calls have no effect.
-     */
-    Step onBodyExited(
-            int attemptNumber, boolean wasInvoked, @Nullable Object returnValue, @Nullable Throwable thrown, long now) {
+    /** Records that the body has exited. Further calls have no effect. */
+    Step onBodyExited(int attemptNumber, AttemptOutcome attemptOutcome, long now) {
         if (phase != Phase.BODY || attemptNumber != attempt) {
             return new Step.Nothing();
         }
         bodyExitedAt = now;
-        isCommitting &= thrown == null;
-        bodyFailure = thrown;
-        result = returnValue;
-        if (wasInvoked) {
-            body = thrown == null ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED;
+        ended = attemptOutcome;
+        result = ended.value();
+        // An earlier attempt may have left something to roll back
+        body = ended.body() == BodyOutcome.NOT_STARTED ? body : ended.body();
+        if (ended.thrown() != null) {
+            commit = new OwnCommit();
         }
         phase = Phase.NESTED;
         return onNestedExited(now);
@@ -130,7 +125,7 @@ final class OperationRun {
         }
         abandoned = false;
         abandonAt = Alarm.NEVER;
-        Throwable thrown = bodyFailure;
+        Throwable thrown = ended.thrown();
         if (outcome != null) {
             if (thrown != null && failure != null && thrown != failure && !(thrown instanceof InterruptedException)) {
                 failure.addSuppressed(thrown);
@@ -139,7 +134,7 @@ final class OperationRun {
         }
         if (thrown == null) {
             outcome = OperationOutcome.SUCCEEDED;
-            lateFailure = ownRollback;
+            lateFailure = ended.failure();
             return conclude(Reason.OUTER_FAILED, now);
         }
         if (mayRetry(now)) {
@@ -161,7 +156,7 @@ final class OperationRun {
     private boolean mayRetry(long now) {
         return attempt <= options.retries()
                 && body != BodyOutcome.NOT_STARTED
-                && !task.isCommitInDoubt
+                && ended.kind() != Kind.IN_DOUBT
                 && now + options.backoffNanos(attempt) < bodyDeadline;
     }
 
@@ -178,7 +173,7 @@ final class OperationRun {
             phase = Phase.TRANSACTION;
             return new Step.Nothing();
         }
-        if (hasSucceeded() || task.isCommitInDoubt) {
+        if (hasSucceeded() || ended.kind() == Kind.IN_DOUBT) {
             return end(now);
         }
         shouldRetryAfterRollback = false;
@@ -221,6 +216,11 @@ final class OperationRun {
         return outcome == OperationOutcome.SUCCEEDED && lateFailure == null;
     }
 
+    /** Whether the operation has failed, or must be rolled back although its caller has got a result. */
+    boolean hasFailed() {
+        return outcome != null && !hasSucceeded();
+    }
+
     Step onPauseElapsed(long now) {
         if (phase == Phase.UNDO_PAUSE) {
             return attemptRollback();
@@ -231,7 +231,6 @@ final class OperationRun {
         if (outcome != null) {
             return conclude(stopReason(), now);
         }
-        bodyFailure = null;
         return startNextAttempt();
     }
 
@@ -250,7 +249,7 @@ final class OperationRun {
     private Step attemptRollback() {
         phase = Phase.UNDO;
         Throwable cause = lateFailure != null ? lateFailure : failure;
-        return rollbackStack.attempt(task, reason, cause != null ? cause : bodyFailure);
+        return rollbackStack.attempt(task, reason, cause != null ? cause : ended.failure());
     }
 
     /** Records that the rollback has exited. {@code ran} is false if its lease could not be acquired. */
@@ -297,24 +296,15 @@ final class OperationRun {
      * Marks the running attempt as committing, so that it can no longer be cancelled or time out. Returns false if the
      * outcome is already decided.
      */
-    boolean beginCommit() {
-        isCommitting = outcome == null;
-        return isCommitting;
-    }
-
-    /** Records the start of a commit of the body's own transaction, which replaces any earlier one. */
-    boolean beginOwnCommit() {
-        ownRollback = null;
-        return beginCommit();
-    }
-
-    void onOwnTransactionRolledBack(Throwable cause) {
-        isCommitting = false;
-        ownRollback = cause;
+    boolean beginCommit(Result method) {
+        if (outcome == null) {
+            commit.begin(method);
+        }
+        return outcome == null;
     }
 
     private boolean isUndecided() {
-        return outcome == null && !isCommitting;
+        return outcome == null && commit.method == null;
     }
 
     /** Cancels the operation with the given outcome. Returns false if the outcome is already decided. */
@@ -345,7 +335,7 @@ final class OperationRun {
             abandoned = true;
             if (outcome == null) {
                 outcome = OperationOutcome.FAILED;
-                failure = bodyFailure;
+                failure = ended.thrown();
             }
             return isCallerNotified ? List.of(DueAction.ABANDON) : List.of(DueAction.NOTIFY_CALLER, DueAction.ABANDON);
         }

@@ -8,7 +8,6 @@ import static io.coordination.operation.OperationRejectedException.Reason.UNKNOW
 import io.coordination.operation.Admission.Accepted;
 import io.coordination.operation.Admission.Refused;
 import io.coordination.operation.DependencyOrder.Node;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,7 @@ final class OperationScheduler {
                 return new Refused(task, CYCLE, List.of(id, id));
             }
             for (OperationTask outer = enclosing; outer != null; outer = outer.outer) {
-                if (outer.id.equals(id)) {
+                if (outer.id.equals(id) && !outer.requireRun().commit.isSucceeding()) {
                     return new Refused(task, CYCLE, List.of(task.id, id, task.id));
                 }
             }
@@ -157,7 +156,7 @@ final class OperationScheduler {
     SkipCause findSkipCause(Dependency dependency, OperationTask task, long now) {
         OperationTask other = registry.find(dependency.id());
         OperationOutcome outcome = other == null ? registry.finishedIds.outcome(dependency.id(), now) : null;
-        boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.failed;
+        boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.hasFailed();
         if (maySucceed || !needsSuccess(dependency)) {
             return null;
         }
@@ -233,7 +232,9 @@ final class OperationScheduler {
     OperationTask findUnmetDependency(OperationTask task, OperationTask outer) {
         for (Dependency dependency : task.dependencies) {
             OperationTask other = registry.find(dependency.id());
-            if (other != null && !hasSucceededWithin(outer, other) && !(other.failed && needsSuccess(dependency))) {
+            if (other != null
+                    && !hasSucceededWithin(outer, other)
+                    && !(other.hasFailed() && needsSuccess(dependency))) {
                 return other;
             }
         }
@@ -254,11 +255,13 @@ final class OperationScheduler {
 
     /**
      * Returns whether {@code other} has succeeded within the same outermost operation. Such a success is visible early,
-     * because it is rolled back together with all operations that depend on it.
+     * because it is rolled back together with all operations that depend on it. So is that of an operation whose
+     * transaction calls back.
      */
     private static boolean hasSucceededWithin(OperationTask outer, OperationTask other) {
         OperationTask outermost = outer.outermostOperation();
-        return outermost.adopted != null && outermost.adopted.contains(other);
+        return outermost.adopted != null && outermost.adopted.contains(other)
+                || outer.isWithin(other) && other.requireRun().commit.isSucceeding();
     }
 
     /** Acquires a key for a nested operation. Returns null on success, or otherwise the event to wait for first. */
@@ -314,15 +317,16 @@ final class OperationScheduler {
      */
     void awaitTransaction(OperationTask task, Completion completion) {
         task.awaitsTransaction = true;
+        if (task.key == null) {
+            task.leave();
+        }
         if (tryAdopt(task, completion)) {
             return;
         }
         releaseSlot(task);
-        List<OperationTask> finishedTasks = new ArrayList<>(task.adopted == null ? List.of() : task.adopted);
-        finishedTasks.add(task);
-        for (OperationTask finished : finishedTasks) {
-            registry.unregister(finished, completion);
-            dependencyResolver.onFinished(finished, completion);
+        for (OperationTask finished : task.withAdopted()) {
+            registry.unregister(finished, finished.toDependents(completion));
+            dependencyResolver.onFinished(finished, finished.toDependents(completion));
         }
     }
 
@@ -357,7 +361,7 @@ final class OperationScheduler {
         }
         end(task, completion);
         if (task.adopted != null) {
-            task.adopted.forEach(nested -> end(nested, completion.isSuccess() ? completion : completion.asFailure()));
+            task.adopted.forEach(nested -> end(nested, nested.toDependents(completion)));
             task.adopted = null;
         }
     }

@@ -1,6 +1,8 @@
 package io.coordination.operation;
 
 import io.coordination.ContextPropagator;
+import io.coordination.lock.LockSet;
+import io.coordination.lock.LockSets;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.runtime.LogText;
 import io.coordination.time.Alarm;
@@ -66,19 +68,12 @@ class OperationTask {
     /** Whether each attempt so far has ended with an exception of {@link Operation#noRollbackFor}. */
     volatile boolean needsNoRollback;
 
-    /** See {@link io.coordination.operation.internal.CommittingCall}. */
-    volatile boolean isCommitInDoubt;
     /** The operations that must finish first, including those that already have. */
     List<OperationTask> prerequisites = List.of();
     /** Operations that wait for this one. */
     List<DependencyEdge> dependents = List.of();
 
     int finishedDependentCount;
-    /**
-     * Whether a failure was reported to the caller. Dependents that require success then do not wait for the operation
-     * to finish.
-     */
-    boolean failed;
 
     /** Null until the operation starts. */
     @Nullable
@@ -98,15 +93,15 @@ class OperationTask {
     /** The enclosing operation; null if this operation has its own execution slot or a borrowed one. */
     @Nullable
     OperationTask outer;
+    /** The operation with which this one is rolled back: the enclosing one, unless that has ended or is being undone. */
+    @Nullable
+    OperationTask saga;
     /** The operation that lent its execution slot to this operation and is waiting for it; null if there is none. */
     @Nullable
     OperationTask lender;
 
     List<OperationTask> nested = List.of();
-    /**
-     * Whether a rollback of the outer operation started this operation. If so, cancelling the outer body does not
-     * affect it.
-     */
+    /** Whether a rollback of the outer operation started this operation. */
     boolean isForRollback;
 
     /** Whether the body rolls back an operation of another process. */
@@ -130,7 +125,7 @@ class OperationTask {
     volatile boolean mayLoseSlot;
     /** The keys that this operation holds, if it is a root operation. */
     List<String> keys = List.of();
-    /** The other operations that run in this operation's execution slot and have a key, if this is a root operation. */
+    /** The other operations that run in this root operation's execution slot, and have a key or a lock. */
     private List<OperationTask> keyedOperations = List.of();
     /** Successful nested operations with an id that other operations may depend on. */
     @Nullable
@@ -194,6 +189,11 @@ class OperationTask {
         return isForRollback || outer != null && outer.isWithinRollback();
     }
 
+    /** Whether this operation or one of its sagas has failed, even if the rollback has yet to run. */
+    boolean hasFailed() {
+        return run != null && run.hasFailed() || saga != null && saga.hasFailed();
+    }
+
     boolean hasNested(Predicate<OperationTask> condition) {
         for (int i = 0; i < nested.size(); i++) {
             if (condition.test(nested.get(i))) {
@@ -241,7 +241,7 @@ class OperationTask {
     /** Starts running in the execution slot of the given operation, which may be this operation itself. */
     void enter(OperationTask other) {
         root = other;
-        if (key != null && other != this) {
+        if ((key != null || operation.lock() != null) && other != this) {
             other.keyedOperations = addTo(other.keyedOperations, this);
         }
     }
@@ -265,6 +265,17 @@ class OperationTask {
         return null;
     }
 
+    /** Returns a running step that has one of these locks. Its saga may keep that lock, so a wait for the lock would not end. */
+    @Nullable
+    OperationTask findConcurrentWithLock(@Nullable LockSet locks) {
+        for (OperationTask other : locks == null ? List.<OperationTask>of() : root.keyedOperations) {
+            if (!other.awaitsTransaction && !isWithin(other) && LockSets.waitsFor(locks, other.operation.lock())) {
+                return other;
+            }
+        }
+        return null;
+    }
+
     /**
      * Whether this operation only waits for a transaction on the thread of the blocked operation. Operations that run
      * on that thread share its key.
@@ -277,7 +288,7 @@ class OperationTask {
      * Whether this operation runs within the given operation or in an execution slot borrowed from it, at any nesting
      * depth.
      */
-    private boolean isWithin(OperationTask other) {
+    boolean isWithin(OperationTask other) {
         OperationTask current = this;
         while (current != null && current != other) {
             current = current.outer != null ? current.outer : current.lender;
@@ -290,6 +301,17 @@ class OperationTask {
             adopted = new LinkedHashSet<>();
         }
         adopted.add(nestedOperation);
+    }
+
+    List<OperationTask> withAdopted() {
+        List<OperationTask> tasks = new ArrayList<>(adopted == null ? List.of() : adopted);
+        tasks.add(this);
+        return tasks;
+    }
+
+    /** Returns what dependents learn when this operation or its outermost one has completed in the given way. */
+    Completion toDependents(Completion completion) {
+        return completion.isSuccess() && hasFailed() ? completion.asFailure() : completion;
     }
 
     /** Adds an element and returns the list. The list is allocated lazily, because most operations never need one. */

@@ -91,8 +91,7 @@ final class RollbackStack {
     }
 
     void end(@Nullable Throwable thrown, long now) {
-        OperationInterceptor.Factory interceptor = task().operation.interceptor();
-        if (interceptor == null ? task().operation.rollback() != null : interceptor.hasRollback()) {
+        if (task().operation.hasRollback()) {
             // For an intercepted operation, the journal retries the rollback and decides whether that is allowed
             boolean mayRetry = thrown != null && !isDurable();
             reports = OperationTask.addTo(

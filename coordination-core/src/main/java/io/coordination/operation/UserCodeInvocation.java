@@ -5,7 +5,7 @@ import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationSurroundings.Scope;
-import io.coordination.operation.internal.PooledTransactions;
+import io.coordination.operation.internal.OperationTransactions;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
@@ -85,7 +85,11 @@ final class UserCodeInvocation {
         if (call.lease == null) {
             return run();
         }
+        boolean isFirst = call.lease.heldLease() == null;
         Lease bodyLease = call.lease.acquireForBody(loss -> call.owner.cancel(call, loss));
+        if (isFirst && (call.outer != null || call.unregisterTransaction != null)) {
+            threads.shareLease(call, bodyLease);
+        }
         if (call.mayLoseSlot) {
             call.owner.onLockAcquired(call);
         }
@@ -125,7 +129,7 @@ final class UserCodeInvocation {
         OperationInterceptor.Factory factory = call.operation.interceptor();
         if (factory != null && call.interceptor == null) {
             call.interceptor = factory.create(call.interceptedCall());
-        } else if (factory == null && call.outer instanceof OperationCall<?> outer && !call.isForRollback) {
+        } else if (factory == null && call.saga instanceof OperationCall<?> outer) {
             OperationInterceptor outerInterceptor = outer.interceptor;
             if (outerInterceptor != null && call.operation.rollback() != null) {
                 outerInterceptor.onNestedOperation(call.name());
@@ -159,7 +163,7 @@ final class UserCodeInvocation {
             }
         } catch (Throwable failure) {
             thrown = failure;
-            isPoolExhausted = call.surrounding.transactions() instanceof PooledTransactions pooled
+            isPoolExhausted = call.surrounding.transactions() instanceof OperationTransactions pooled
                     && pooled.isPoolExhausted(failure);
             if (isVetoed) {
                 log.warn("{}", failure.getMessage());

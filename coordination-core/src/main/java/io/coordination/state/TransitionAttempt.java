@@ -160,9 +160,14 @@ final class TransitionAttempt<S, E> {
      * transaction ends, because it would otherwise be rolled back itself.
      */
     private List<Throwable> undo(DefaultTransitionContext<S, E> context) {
-        return rollbacks != null && settings.transactions().join(committed -> undoLater(context)) != null
-                ? List.of()
-                : undoNow(context);
+        if (rollbacks != null && settings.transactions().join(committed -> undoLater(context)) != null) {
+            return List.of();
+        }
+        if (rollbacks == null || settings.transactions().hasRoom()) {
+            return undoNow(context);
+        }
+        undoLater(context);
+        return List.of();
     }
 
     private void undoLater(DefaultTransitionContext<S, E> context) {

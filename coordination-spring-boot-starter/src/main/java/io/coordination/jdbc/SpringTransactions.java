@@ -8,14 +8,13 @@ import io.coordination.jdbc.internal.transaction.TransactionOutcome.Status;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationSurroundings;
-import io.coordination.operation.internal.PooledTransactions;
+import io.coordination.operation.internal.OperationTransactions;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Integrates with Spring's thread-bound transactions, for any transaction manager. An operation called inside a
@@ -26,29 +25,41 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    private final Surrounding withRollback = new TransactionalSurrounding(new Participation(this));
+    /** The transactions as one operation sees them. */
+    private final class Participation implements Surrounding, OperationTransactions {
 
-    /** For operations that have nothing to undo, or that read the outcome from the journal. It saves a round trip. */
-    private final Surrounding withoutRollback = new TransactionalSurrounding(new Participation(completionCallback -> {
-        ThreadTransaction transaction = ThreadTransaction.current();
-        return transaction == null
-                ? null
-                : TransactionOutcome.addListenerFirst(
-                        transaction, status -> completionCallback.accept(status != Status.ROLLED_BACK));
-    }));
+        private final Operation<?> operation;
 
-    /** The transactions as an operation sees them. */
-    private final class Participation implements PooledTransactions {
+        Participation(Operation<?> operation) {
+            this.operation = operation;
+        }
 
-        private final Transactions joined;
-
-        Participation(Transactions joined) {
-            this.joined = joined;
+        /** An operation must fail if the database silently rolls back a transaction that its body or rollback begins. */
+        @Override
+        public Scope enter() {
+            return TransactionTracker.watchNewTransactions()::run;
         }
 
         @Override
-        public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
-            return joined.join(completionCallback);
+        public Transactions transactions() {
+            return this;
+        }
+
+        @Override
+        public @Nullable Runnable join(Runnable onSavepointRollback, Consumer<Boolean> onCompletion) {
+            ThreadTransaction transaction = ThreadTransaction.open();
+            if (transaction != null && operation.hasRollback()) {
+                transaction.watchEvenIfReadOnly();
+            }
+            // A durable operation reads the outcome from its journal, which saves a round trip
+            return transaction == null
+                    ? null
+                    : TransactionOutcome.addListenerFirst(
+                            transaction,
+                            onSavepointRollback,
+                            operation.hasRollbackInMemory()
+                                    ? warnIfUnknown(transaction, onCompletion)
+                                    : status -> onCompletion.accept(status != Status.ROLLED_BACK));
         }
 
         @Override
@@ -58,20 +69,12 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
         @Override
         public Runnable leaveEnded() {
-            return SpringTransactions.this.leaveEnded();
+            return ThreadTransaction.isOnThread() ? TransactionOutcome.hideTransaction() : () -> {};
         }
 
         @Override
         public boolean isPoolExhausted(Throwable failure) {
             return PoolTimeouts.isCauseOf(failure);
-        }
-    }
-
-    /** An operation must fail if the database silently rolls back a transaction that its body or rollback begins. */
-    private record TransactionalSurrounding(Transactions transactions) implements Surrounding {
-        @Override
-        public Scope enter() {
-            return TransactionTracker.watchNewTransactions()::run;
         }
     }
 
@@ -92,24 +95,28 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public Surrounding of(String id, Operation<?> operation) {
-        return operation.hasRollbackInMemory() ? withRollback : withoutRollback;
+        return new Participation(operation);
     }
 
     @Override
     public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
-        ThreadTransaction transaction = ThreadTransaction.current();
-        if (transaction == null) {
-            return null;
-        }
+        ThreadTransaction transaction = ThreadTransaction.open();
+        return transaction == null
+                ? null
+                : TransactionOutcome.addListenerFirst(
+                        transaction, () -> {}, warnIfUnknown(transaction, completionCallback));
+    }
+
+    private static Consumer<Status> warnIfUnknown(ThreadTransaction transaction, Consumer<Boolean> onCompletion) {
         transaction.requireLiveConnection();
-        return TransactionOutcome.addListenerFirst(transaction, status -> {
+        return status -> {
             if (status == Status.UNKNOWN) {
                 log.warn("The database has not answered a commit, so the transaction may have been committed. The"
                         + " operations and actions that ran in it are not undone. Make an operation durable to have"
                         + " the outcome looked up.");
             }
-            completionCallback.accept(status != Status.ROLLED_BACK);
-        });
+            onCompletion.accept(status != Status.ROLLED_BACK);
+        };
     }
 
     @Override
@@ -123,19 +130,13 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public boolean hasRoom() {
-        Runnable restore = leaveEnded();
-        try {
-            return TransactionOutcome.hiddenResources().keySet().stream()
-                    .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));
-        } finally {
-            restore.run();
-        }
+        return TransactionOutcome.heldResources().keySet().stream()
+                .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));
     }
 
     @Override
     public Runnable leaveEnded() {
-        boolean hasEnded = TransactionSynchronizationManager.isActualTransactionActive()
-                && !TransactionSynchronizationManager.isSynchronizationActive();
+        boolean hasEnded = ThreadTransaction.isOnThread() && ThreadTransaction.open() == null;
         return hasEnded ? TransactionOutcome.hideTransaction() : () -> {};
     }
 }

@@ -172,7 +172,12 @@ class CallersTransactionTests {
         }
         // Spring only logs exceptions thrown after a transaction completes, so verify that every check ran
         assertThat(checked).containsExactly(TransactionScenario.values());
-        assertThat(notHeld).containsExactly(TransactionScenario.NO_TRANSACTION, TransactionScenario.AFTER_COMPLETION);
+        assertThat(notHeld)
+                .containsExactly(
+                        TransactionScenario.NO_TRANSACTION,
+                        TransactionScenario.AFTER_COMMIT,
+                        TransactionScenario.AFTER_COMPLETION,
+                        TransactionScenario.JOINED_AFTER_COMPLETION);
     }
 
     private void execute(Operation<Boolean> operation) {

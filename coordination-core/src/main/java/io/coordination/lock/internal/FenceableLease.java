@@ -47,6 +47,16 @@ public interface FenceableLease extends Lease {
 
     boolean isRetained();
 
+    /** Decides whether the calling thread may enter a lease instead of waiting for it. */
+    @FunctionalInterface
+    interface Sharing {
+        /** @param isBlocking false if the thread goes on without the lease */
+        boolean allows(boolean isBlocking);
+    }
+
+    /** Lets other callers enter this lease until it is closed, one at a time. */
+    void share(Sharing sharing);
+
     /** Returns the part of the caller's maximum wait that the acquisition has not used. */
     Duration unusedWait();
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.coordination.Transactions;
 import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.operation.OperationSurroundings.Surrounding;
-import io.coordination.operation.internal.PooledTransactions;
+import io.coordination.operation.internal.OperationTransactions;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Scheduler;
 import java.sql.SQLTransientConnectionException;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FullPoolRollbackTests {
 
-    private static final class Pool implements Surrounding, PooledTransactions {
+    private static final class Pool implements Surrounding, OperationTransactions {
         @Override
         public Scope enter() {
             return Scope.NONE;
@@ -40,7 +40,7 @@ class FullPoolRollbackTests {
         }
 
         @Override
-        public @Nullable Runnable join(Consumer<Boolean> onCompletion) {
+        public @Nullable Runnable join(Runnable onSavepointRollback, Consumer<Boolean> onCompletion) {
             return null;
         }
 

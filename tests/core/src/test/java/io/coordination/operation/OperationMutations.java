@@ -151,7 +151,7 @@ final class OperationMutations {
                         "a body begins after its caller was notified.*",
                         Mutant.of(
                                 OperationRun.class,
-                                "Throwable thrown = bodyFailure;",
+                                "Throwable thrown = ended.thrown();",
                                 "$0 if (outcome != null && attempt <= options.retries()) return startNextAttempt();")),
                 new Mutation(
                         "a timeout aborts a commit",
@@ -159,7 +159,7 @@ final class OperationMutations {
                         Mutant.of(
                                 OperationRun.class,
                                 "List<DueAction> tick(long now) {",
-                                "$0 isCommitting &= now < bodyDeadline;")),
+                                "$0 if (now >= bodyDeadline) commit.method = null;")),
                 new Mutation(
                         "a cancellation aborts a commit",
                         ".*was CANCELLED during its commit",
@@ -167,7 +167,10 @@ final class OperationMutations {
                 new Mutation(
                         "a commit begins after a cancellation",
                         ".*commits after its caller was notified",
-                        Mutant.of(OperationRun.class, "isCommitting = outcome == null;", "isCommitting = true;")),
+                        Mutant.of(
+                                OperationRun.class,
+                                "boolean beginCommit(Result method) {",
+                                "$0 if (outcome != null) return true;")),
                 new Mutation(
                         "a failed operation is not undone",
                         ".*was not undone",
@@ -193,6 +196,6 @@ final class OperationMutations {
                         Mutant.of(
                                 OperationRun.class,
                                 "return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);",
-                                "((WalkOperation) task).earlyStep = onBodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
+                                "((WalkOperation) task).earlyStep = onBodyExited(attempt, OperationWalk.decide((WalkOperation) task, new IllegalStateException()), now); $0")));
     }
 }

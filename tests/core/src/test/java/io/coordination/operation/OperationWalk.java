@@ -562,10 +562,19 @@ final class OperationWalk implements LifecycleEffects {
         }
     }
 
+    static AttemptOutcome decide(WalkOperation operation, @Nullable Throwable thrown) {
+        return requireRun(operation)
+                .commit
+                .decide(
+                        thrown == null ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED,
+                        new OperationInterceptor.Result("result", thrown),
+                        IllegalStateException::new);
+    }
+
     /** The executor would first wait for nested operations. The walk skips the commit instead. */
     private void beginCommit(WalkOperation operation) {
         if (!operation.hasNested(other -> !other.awaitsTransaction)) {
-            operation.isCommitting = requireRun(operation).beginCommit();
+            operation.isCommitting = requireRun(operation).beginCommit(new OperationInterceptor.Result("result", null));
             invariants.require(
                     !operation.isCommitting || operation.notificationCount == 0,
                     "%s commits after its caller was notified",
@@ -614,7 +623,7 @@ final class OperationWalk implements LifecycleEffects {
         perform(
                 operation,
                 step(moment ->
-                        lifecycle.onBodyExited(operation, operation.attempt, true, "result", thrown, moment, this)));
+                        lifecycle.onBodyExited(operation, operation.attempt, decide(operation, thrown), moment, this)));
     }
 
     private void nest(WalkOperation outer, WalkOperation template, boolean isAwaited) {

@@ -56,7 +56,7 @@ public final class JournalTransaction implements Journal.Transaction {
     /** The transaction may run on a tenant's database, where other instances would not find the end record. */
     @Override
     public boolean canWrite() {
-        return isOnDataSource && statements.runInside(reachesJournal::test);
+        return isOnDataSource && !transaction.isAborted() && statements.runInside(reachesJournal::test);
     }
 
     @Override

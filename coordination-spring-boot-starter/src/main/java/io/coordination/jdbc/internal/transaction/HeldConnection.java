@@ -25,7 +25,7 @@ public record HeldConnection(Connection connection, boolean isIdle) {
     /** Returns null if the thread holds none of this data source, or has a transaction on it. */
     public static @Nullable HeldConnection find(DataSource dataSource) {
         // The starter's own callbacks hide the resources of a transaction that has ended
-        Object hidden = TransactionOutcome.hiddenResources()
+        Object hidden = TransactionOutcome.heldResources()
                 .get(TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource));
         for (ThreadTransaction known = ThreadTransaction.innermost(); known != null; known = known.outer()) {
             TransactionConnection held = known.connection();

@@ -141,6 +141,16 @@ public final class ThreadTransaction {
         return current != null && current.isOpen() ? current : null;
     }
 
+    /**
+     * Whether the thread is bound to a transaction, which may have ended. Spring forgets an ended one after a method has
+     * joined it, but still passes its connection to the next method.
+     */
+    public static boolean isOnThread() {
+        ThreadTransaction innermost = innermost();
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                || innermost != null && innermost.isConnectionBound();
+    }
+
     /** Returns the open transaction in which statements on the data source take part, or null if there is none. */
     public static @Nullable ThreadTransaction on(DataSource dataSource) {
         ThreadTransaction current = current();
@@ -210,6 +220,11 @@ public final class ThreadTransaction {
         return rollbackWatch.isInSavepoint();
     }
 
+    /** Whether PostgreSQL refuses all further statements, because one has failed. */
+    public boolean isAborted() {
+        return connection != null && !connection.isUnused() && connection.isAborted(false);
+    }
+
     /** Returns the transaction that was innermost when this one began, or null if there was none. */
     public @Nullable ThreadTransaction outer() {
         return outer;
@@ -263,6 +278,20 @@ public final class ThreadTransaction {
     public void watch() {
         if (isOpen()) {
             rollbackWatch.start();
+        }
+    }
+
+    /** Like {@link #watch()}, for work that is undone with the transaction even if that cannot write. */
+    public void watchEvenIfReadOnly() {
+        watch();
+        if (isReadOnly) {
+            attribute(
+                    TransactionAbortedException.class,
+                    unused -> commitActions.add(() -> {
+                        if (isAborted()) {
+                            throw new TransactionAbortedException(name);
+                        }
+                    }));
         }
     }
 

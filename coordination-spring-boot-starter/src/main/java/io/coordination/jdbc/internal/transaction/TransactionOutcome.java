@@ -28,25 +28,32 @@ public final class TransactionOutcome {
     }
 
     private final ThreadTransaction transaction;
+    private final Runnable onSavepointRollback;
 
     private volatile @Nullable Consumer<Status> completionListener;
     private volatile boolean isRolledBackToSavepoint;
     private volatile boolean isCommitted;
 
-    private TransactionOutcome(ThreadTransaction transaction, @Nullable Consumer<Status> listener) {
+    private TransactionOutcome(
+            ThreadTransaction transaction, Runnable onSavepointRollback, @Nullable Consumer<Status> listener) {
         this.transaction = transaction;
-
+        this.onSavepointRollback = onSavepointRollback;
         this.completionListener = listener;
     }
 
     /** Adds a listener that runs after the existing ones. Returns a callback that removes it. */
     public static Runnable addListener(ThreadTransaction transaction, Consumer<Status> listener) {
-        return new TransactionOutcome(transaction, listener).listen(OutcomeGroup.Order.LAST);
+        return new TransactionOutcome(transaction, () -> {}, listener).listen(OutcomeGroup.Order.LAST);
     }
 
-    /** Adds a listener that runs before the existing ones. Returns a callback that removes it. */
-    public static Runnable addListenerFirst(ThreadTransaction transaction, Consumer<Status> listener) {
-        return new TransactionOutcome(transaction, listener).listen(OutcomeGroup.Order.FIRST);
+    /**
+     * Adds a listener that runs before the existing ones. Returns a callback that removes it.
+     *
+     * @param onSavepointRollback runs as soon as a rollback to a savepoint has decided the outcome
+     */
+    public static Runnable addListenerFirst(
+            ThreadTransaction transaction, Runnable onSavepointRollback, Consumer<Status> listener) {
+        return new TransactionOutcome(transaction, onSavepointRollback, listener).listen(OutcomeGroup.Order.FIRST);
     }
 
     private Runnable listen(OutcomeGroup.Order order) {
@@ -57,7 +64,7 @@ public final class TransactionOutcome {
 
     /** Tracks the outcome without a listener, and without {@linkplain ThreadTransaction#watch() watching}. */
     public static TransactionOutcome track(ThreadTransaction transaction) {
-        TransactionOutcome outcome = new TransactionOutcome(transaction, null);
+        TransactionOutcome outcome = new TransactionOutcome(transaction, () -> {}, null);
         OutcomeGroup.of(transaction, OutcomeGroup.Order.LAST).add(outcome);
         return outcome;
     }
@@ -99,31 +106,46 @@ public final class TransactionOutcome {
         };
     }
 
-    /**
-     * Returns the resources that {@link #hideTransaction} has unbound from the completed transaction, by their Spring
-     * resource key.
-     */
-    public static Map<?, ?> hiddenResources() {
-        return TransactionSynchronizationManager.getResource(TransactionOutcome.class)
-                        instanceof Map<?, ?> hiddenResources
-                ? hiddenResources
-                : Map.of();
+    /** Returns the resources of the thread's transaction by their Spring resource key, even while they are hidden. */
+    public static Map<?, ?> heldResources() {
+        return ThreadTransaction.isOnThread()
+                ? TransactionSynchronizationManager.getResourceMap()
+                : TransactionSynchronizationManager.getResource(TransactionOutcome.class) instanceof Map<?, ?> hidden
+                        ? hidden
+                        : Map.of();
     }
 
     /**
-     * Temporarily unbinds the resources of a completed transaction, and returns a callback that restores them. Spring
-     * keeps the connections bound until all listeners have run, and a write on them could be lost.
+     * Suspends the thread's transaction without its manager, and returns a callback that resumes it. Spring keeps the
+     * connections of a completed transaction bound until all listeners have run, and a write on them could be lost.
      */
     public static Runnable hideTransaction() {
+        List<TransactionSynchronization> synchronizations = TransactionSynchronizationManager.isSynchronizationActive()
+                ? TransactionSynchronizationManager.getSynchronizations()
+                : null;
+        if (synchronizations != null) {
+            synchronizations.forEach(TransactionSynchronization::suspend);
+        }
         Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
         boolean wasActive = TransactionSynchronizationManager.isActualTransactionActive();
+        boolean wasReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        String name = TransactionSynchronizationManager.getCurrentTransactionName();
+        Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
         resources.keySet().forEach(TransactionSynchronizationManager::unbindResource);
-        TransactionSynchronizationManager.setActualTransactionActive(false);
+        TransactionSynchronizationManager.clear();
         TransactionSynchronizationManager.bindResource(TransactionOutcome.class, resources);
         return () -> {
             TransactionSynchronizationManager.unbindResource(TransactionOutcome.class);
-            TransactionSynchronizationManager.setActualTransactionActive(wasActive);
             resources.forEach(TransactionSynchronizationManager::bindResource);
+            TransactionSynchronizationManager.setActualTransactionActive(wasActive);
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(wasReadOnly);
+            TransactionSynchronizationManager.setCurrentTransactionName(name);
+            TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(isolation);
+            if (synchronizations != null) {
+                TransactionSynchronizationManager.initSynchronization();
+                synchronizations.forEach(TransactionSynchronizationManager::registerSynchronization);
+                synchronizations.forEach(TransactionSynchronization::resume);
+            }
         };
     }
 
@@ -194,7 +216,12 @@ public final class TransactionOutcome {
         public void savepointRollback(Object savepoint) {
             int kept = Math.min(intact.size(), intactAtSavepoint.getOrDefault(savepoint, 0));
             List<TransactionOutcome> undone = intact.subList(kept, intact.size());
-            undone.forEach(outcome -> outcome.isRolledBackToSavepoint = true);
+            for (TransactionOutcome outcome : undone) {
+                outcome.isRolledBackToSavepoint = true;
+                if (outcome.completionListener != null) {
+                    outcome.onSavepointRollback.run();
+                }
+            }
             undone.clear();
         }
 

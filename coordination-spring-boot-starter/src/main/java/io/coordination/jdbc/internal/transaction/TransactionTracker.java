@@ -100,6 +100,11 @@ public final class TransactionTracker implements TransactionExecutionListener, T
 
     @Override
     public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
+        ThreadTransaction enclosing = execution.isNested() ? ThreadTransaction.innermost() : null;
+        if (enclosing != null) {
+            // In an ended transaction, a savepoint begins new work on the connection
+            enclosing.isEndConfirmed = false;
+        }
         if (failure != null || !(execution instanceof DefaultTransactionStatus status) || !isTrackable(status)) {
             return;
         }

@@ -5,6 +5,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
 import io.coordination.lock.Resource;
+import io.coordination.operation.OperationContext;
 import io.coordination.runtime.internal.Futures;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,15 +28,27 @@ public final class SubscriptionLease {
         OuterTransaction outer = new OuterTransaction(context);
         transaction = outer;
         return Mono.fromFuture(() -> outer.enter(requestedLocks), true)
-                .flatMap(heldLeases -> request(requestedLocks, lockManager, heldLeases))
+                .flatMap(heldLeases -> request(requestedLocks, lockManager, heldLeases, context))
                 .doOnNext(outer::retain)
                 .doOnError(failure -> outer.leave());
     }
 
     private Mono<Lease> request(
-            LockSet requestedLocks, DistributedLockManager lockManager, Map<Resource, Lease> heldLeases) {
+            LockSet requestedLocks,
+            DistributedLockManager lockManager,
+            Map<Resource, Lease> heldLeases,
+            ContextView context) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> pending = LockSets.acquireAsync(lockManager, requestedLocks, heldLeases);
+            // The manager recognizes a saga, which may keep these locks, by the thread
+            Runnable detach = context.<OperationContext>getOrEmpty(OperationContext.class)
+                    .map(OperationContext::attach)
+                    .orElse(() -> {});
+            CompletableFuture<Lease> pending;
+            try {
+                pending = LockSets.acquireAsync(lockManager, requestedLocks, heldLeases);
+            } finally {
+                detach.run();
+            }
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {

@@ -6,6 +6,7 @@ import io.coordination.journal.DurableOperations;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.internal.CommittingCall;
+import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.annotation.ReturnType;
 import java.util.Objects;
@@ -18,7 +19,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /** Gives an operation and the transaction of its method's {@code @Transactional} one outcome. */
@@ -31,11 +31,14 @@ public final class OwnTransaction {
 
     private final InterceptedCall call;
     private final CommittingCall commit;
+    private final ThreadTransaction transaction;
     private final TransactionStatus status;
 
-    private OwnTransaction(InterceptedCall call, CommittingCall commit, TransactionStatus status) {
+    private OwnTransaction(
+            InterceptedCall call, CommittingCall commit, ThreadTransaction transaction, TransactionStatus status) {
         this.call = call;
         this.commit = commit;
+        this.transaction = transaction;
         this.status = status;
     }
 
@@ -51,21 +54,22 @@ public final class OwnTransaction {
             }
             throw failure;
         }
-        if (own == null || own.onReturn(result)) {
+        if (own == null) {
             journal.succeedWithTransaction(result);
+        } else {
+            own.onReturn(result, journal);
         }
         return result != null && ReturnType.REACTOR_PRESENT ? ReactiveCommit.guard(result) : result;
     }
 
-    /** Returns null unless the method has begun or joined a transaction that may write. */
+    /** Returns null unless the method has begun or joined a transaction that is open. */
     private static @Nullable OwnTransaction find(MethodInvocation invocation) {
         InterceptedCall call = invocation instanceof ProxyMethodInvocation proxied
                         && proxied.getUserAttribute(CONTEXT) instanceof OperationContext context
                 ? InterceptedCall.of(context)
                 : null;
-        if (call == null
-                || !(call.context() instanceof CommittingCall commit)
-                || !TransactionSynchronizationManager.isActualTransactionActive()) {
+        ThreadTransaction transaction = call == null ? null : ThreadTransaction.open();
+        if (call == null || transaction == null || !(call.context() instanceof CommittingCall commit)) {
             return null;
         }
         try {
@@ -73,65 +77,81 @@ public final class OwnTransaction {
             // Spring names a status after its method, so any other name belongs to a caller
             String name = ClassUtils.getQualifiedMethodName(
                     invocation.getMethod(), AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis())));
-            return status.getTransactionName().equals(name) && status.hasTransaction() && !status.isReadOnly()
-                    ? new OwnTransaction(call, commit, status)
+            return status.getTransactionName().equals(name) && status.hasTransaction()
+                    ? new OwnTransaction(call, commit, transaction, status)
                     : null;
         } catch (NoTransactionException begunByCode) {
             return null;
         }
     }
 
-    /** Returns false if the transaction will be rolled back, because the operation has already failed. */
-    private boolean onReturn(@Nullable Object result) {
+    private void onReturn(@Nullable Object result, DurableOperations journal) {
         if (!call.isAsync()) {
-            return beginCommit(() -> commit.onCommitAfterReturn(result));
+            beginCommit(result, null);
+        } else if (result instanceof CompletableFuture<?> stage
+                && stage.isDone()
+                && !stage.isCompletedExceptionally()) {
+            beginCommit(stage.join(), null);
+        } else {
+            // The stage outlives the transaction, and may still time out
+            rollBackIf(call.context().isCancelled());
         }
-        if (result instanceof CompletableFuture<?> stage && stage.isDone() && !stage.isCompletedExceptionally()) {
-            return beginCommit(() -> commit.onCommitAfterReturn(stage.join()));
+        reportEnd();
+        if (status.isNewTransaction() && journal.isInUse()) {
+            if (call.interceptor() != null && call.operation().id() != null && !call.isAsync()) {
+                transaction.flushIfEntitiesIn(result);
+            }
+            // The callbacks before the commit may add steps
+            transaction.beforeCommit(() -> journal.succeedWithTransaction(result));
         }
-        // The stage outlives the transaction, and may still time out
-        return rollBackIf(call.context().isCancelled());
     }
 
     /** Spring commits after a checked exception, such as that of the operation's own interrupt. */
     private void onFailure(Throwable failure) {
         if (status.isNewTransaction()) {
-            beginCommit(() -> commit.onCommitAfterFailure(failure));
+            beginCommit(null, failure);
+            reportEnd();
         } else {
             rollBackIf(call.context().isCancelled());
         }
     }
 
-    private boolean beginCommit(Runnable onCommit) {
-        ThreadTransaction transaction = status.isNewTransaction() ? ThreadTransaction.open() : null;
-        if (transaction != null) {
-            watch(transaction, onCommit);
-        }
-        return rollBackIf(!commit.tryBeginCommit());
+    /** A transaction that cannot write has nothing to protect from a timeout. */
+    private void beginCommit(@Nullable Object value, @Nullable Throwable failure) {
+        rollBackIf(!status.isReadOnly() && !commit.tryBeginCommit(value, failure));
     }
 
-    /** Returns whether the transaction may still commit. */
-    private boolean rollBackIf(boolean isCancelled) {
-        if (isCancelled) {
+    private void rollBackIf(boolean isCancelled) {
+        if (isCancelled && !status.isReadOnly()) {
             status.setRollbackOnly();
         }
-        return !isCancelled;
     }
 
-    /** A durable operation reads an unknown outcome from its journal. */
-    private void watch(ThreadTransaction transaction, Runnable onCommit) {
-        boolean hasNoJournal = !call.isInTransaction() && call.outermost().interceptor() == null;
-        if (hasNoJournal
+    /** Tells the call how its transaction or savepoint ends. A durable operation reads an unknown outcome from its journal. */
+    private void reportEnd() {
+        if (!status.isNewTransaction()) {
+            if (status.hasSavepoint()) {
+                TransactionOutcome.addListenerFirst(
+                        transaction, () -> commit.onCommitEnded(Commit.ROLLED_BACK), outcome -> {});
+            }
+            return;
+        }
+        boolean isUnprotected = commit.commitState() == Commit.RUNNING
+                && !call.isInTransaction()
+                && call.outermost().interceptor() == null;
+        if (isUnprotected
                 && (call.operation().hasRollbackInMemory() || call.options().retries() > 0)) {
             transaction.requireLiveConnection();
         }
-        TransactionOutcome.addListenerFirst(transaction, outcome -> {
-            if (outcome == TransactionOutcome.Status.COMMITTED) {
-                onCommit.run();
-            } else if (outcome == TransactionOutcome.Status.ROLLED_BACK) {
-                commit.onRollback();
-            } else if (hasNoJournal) {
-                commit.markCommitInDoubt();
+        if (call.operation().hasRollback()) {
+            transaction.watchEvenIfReadOnly();
+        }
+        TransactionOutcome.addListenerFirst(transaction, () -> {}, outcome -> {
+            if (outcome != TransactionOutcome.Status.UNKNOWN) {
+                commit.onCommitEnded(
+                        outcome == TransactionOutcome.Status.COMMITTED ? Commit.COMMITTED : Commit.ROLLED_BACK);
+            } else if (isUnprotected && call.outermost().interceptor() == null) {
+                commit.onCommitEnded(Commit.UNKNOWN);
                 log.warn(
                         "The database has not answered the commit of the operation {}, which may have happened. The operation fails, but is neither undone nor retried. Make it durable to have the outcome looked up.",
                         call.id());

@@ -24,7 +24,7 @@ final class ReactiveCommit {
 
     private static void begin(ContextView context) {
         OperationContext operation = context.getOrDefault(OperationContext.class, null);
-        if (operation instanceof CommittingCall call && !call.tryBeginCommit()) {
+        if (operation instanceof CommittingCall call && !call.tryBeginCommit(null, null)) {
             throw new CancellationException("The operation " + operation.name() + " was cancelled before its commit.");
         }
     }

@@ -168,10 +168,10 @@ public final class SubscriptionOperation {
 
     /** Ends a body whose work was cancelled. That may not stop a commit, whose outcome is then unknown. */
     public void abandon(OperationContext operation, CompletableFuture<?> body) {
-        if (operation instanceof CommittingCall commit && commit.isCommitting()) {
+        if (operation instanceof CommittingCall commit && commit.commitState() == CommittingCall.Commit.RUNNING) {
             // Such an operation cannot be cancelled, but its transaction must not go on without the lock
             refuseCommit.run();
-            commit.markCommitInDoubt();
+            commit.onCommitEnded(CommittingCall.Commit.UNKNOWN);
             log.warn(
                     "The caller of the operation {} has cancelled it during its commit, which may have happened. The operation is not undone.",
                     operation.id());

@@ -158,19 +158,17 @@ class DurableMethodsTests {
         ConfigurableApplicationContext application = start();
         Outer outer = application.getBean(Outer.class);
         JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
-        List<Long> endRowCountsBeforeCommit = new ArrayList<>();
+        List<Long> endRowCountsAtCommit = new ArrayList<>();
         outer.runNonDurable(
                 order(1),
                 () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
-                    public void beforeCommit(boolean readOnly) {
-                        endRowCountsBeforeCommit.add(
+                    public void afterCommit() {
+                        endRowCountsAtCommit.add(
                                 jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
                     }
                 }));
-        assertThat(endRowCountsBeforeCommit)
-                .as("end rows of the step and the root")
-                .containsExactly(2L);
+        assertThat(endRowCountsAtCommit).as("end rows of the step and the root").containsExactly(2L);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> outer.runNonDurable(order(2), () -> {
