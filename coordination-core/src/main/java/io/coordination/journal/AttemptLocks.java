@@ -4,7 +4,8 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
-import io.coordination.operation.InterceptedCall;
+import io.coordination.lock.internal.Leases;
+import io.coordination.operation.internal.CommittingCall;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +35,7 @@ final class AttemptLocks {
     }
 
     /** Returns the locks of a step that is about to begin on the calling thread. */
-    List<Resource> collectLocks(InterceptedCall step) {
+    List<Resource> collectLocks(CommittingCall step) {
         Set<Resource> locks = new LinkedHashSet<>();
         step.context()
                 .lease()
@@ -62,6 +63,6 @@ final class AttemptLocks {
     }
 
     void release() {
-        Takeover.release(retainedLeases);
+        Leases.closeAndWait(retainedLeases);
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DefinitionRegistry {
 
-    private static final int MAX_WARNINGS = 1_000;
+    final WarningLimit nonDurableSteps = new WarningLimit();
 
-    private final Set<String> nonDurableStepNames = ConcurrentHashMap.newKeySet();
     private final Map<String, DurableDefinition> byName = new ConcurrentHashMap<>();
     private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
     private final Map<String, Boolean> fencingByLockName = new ConcurrentHashMap<>();
@@ -50,11 +50,6 @@ final class DefinitionRegistry {
     @Nullable
     DurableDefinition find(String name) {
         return byName.get(name);
-    }
-
-    /** Returns true only the first time that a non-durable operation with this name runs within a durable operation. */
-    boolean markNonDurableStepSeen(String name) {
-        return nonDurableStepNames.size() < MAX_WARNINGS && nonDurableStepNames.add(name);
     }
 
     List<String> names() {

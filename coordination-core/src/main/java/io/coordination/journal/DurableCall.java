@@ -30,7 +30,7 @@ final class DurableCall implements JournaledInterceptor {
     private static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
     private static final Fingerprint NO_FINGERPRINT = new Fingerprint("", "", portable -> false);
 
-    private final InterceptedCall call;
+    private final CommittingCall call;
     private final CallArguments arguments;
     private final DurableDefinition definition;
     private final JournalComponents components;
@@ -49,7 +49,7 @@ final class DurableCall implements JournaledInterceptor {
     private boolean mayStillCommit;
 
     DurableCall(InterceptedCall call, CallArguments arguments, JournalComponents components) {
-        this.call = call;
+        this.call = (CommittingCall) call;
         this.arguments = arguments;
         this.definition = arguments.definition();
         this.components = components;
@@ -174,7 +174,7 @@ final class DurableCall implements JournaledInterceptor {
         }
         outermostInterceptor.resolveCommit(result);
         // A repeated call could not get this result
-        return result.failure() == null && ((CommittingCall) call.context()).commitState() == Commit.ROLLED_BACK
+        return result.failure() == null && call.commitState() == Commit.ROLLED_BACK
                 ? new Result(
                         result.value(),
                         new DurableOperationException(
@@ -368,7 +368,7 @@ final class DurableCall implements JournaledInterceptor {
 
     @Override
     public void onNestedOperation(String name) {
-        if (components.definitions().markNonDurableStepSeen(name)) {
+        if (components.definitions().nonDurableSteps.once(name)) {
             log.warn(
                     "The operation \"{}\" runs within the durable operation \"{}\", but is not durable. Its rollback will not run after a crash."
                             + " Make it durable too.",

@@ -4,6 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseGuard;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.Leases;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
 import io.coordination.time.Scheduler;
@@ -92,7 +93,7 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
             leases.forEach(lease -> heldLeases.put(lease.resource(), lease.reenter()));
             return Recovery.callWithinOperation(caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts));
         } finally {
-            Takeover.release(heldLeases.values());
+            Leases.closeAndWait(heldLeases.values());
         }
     }
 

@@ -23,8 +23,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private final InterceptedCall call;
-    private final CommittingCall commit;
+    private final CommittingCall call;
     private final Function<@Nullable Object, String> toJson;
     private final JournalComponents components;
     private final RunningAttempt attempt;
@@ -45,8 +44,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
      */
     OutermostInterceptor(
             InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
-        this.call = call;
-        this.commit = (CommittingCall) call.context();
+        this.call = (CommittingCall) call;
         this.toJson = toJson;
         this.components = components;
         this.attempt =
@@ -98,7 +96,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
             return;
         }
         String json = toJson.apply(result);
-        if (!commit.tryBeginCommit(result, null) || !call.beginCommit()) {
+        if (!call.tryBeginCommit(result, null) || !call.beginCommit()) {
             throw call.context().cancellation() instanceof RuntimeException cancellation
                     ? cancellation
                     : new CancellationException(
@@ -118,9 +116,9 @@ final class OutermostInterceptor implements JournaledInterceptor {
         Attempt.Verdict verdict = attempt.queryState(Attempt::verdict);
         if (verdict == Attempt.Verdict.OPEN) {
             ownTransaction = null;
-            commit.onCommitEnded(Commit.ROLLED_BACK);
+            call.onCommitEnded(Commit.ROLLED_BACK);
         } else if (verdict == Attempt.Verdict.SUCCESS) {
-            commit.onCommitEnded(Commit.COMMITTED);
+            call.onCommitEnded(Commit.COMMITTED);
         } else {
             throw attempt.notCommittedError(null);
         }

@@ -1,9 +1,8 @@
 package io.coordination.journal;
 
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseFrame;
-import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.Leases;
 import io.coordination.operation.BodyOutcome;
 import io.coordination.operation.RollbackContext;
 import io.coordination.operation.RollbackReport;
@@ -14,9 +13,7 @@ import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
 import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -164,25 +161,9 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
         return "The rollback of \"" + name + "\" has failed: " + failure;
     }
 
-    /** Runs the work with the given leases bound to the current thread. The first lease becomes the current lease. */
+    /** Runs a rollback under the leases. It fails if one of them is lost. */
     static void runWithLeases(List<Lease> leases, Callable<?> work) throws Exception {
-        Deque<LeaseFrame> frames = new ArrayDeque<>();
-        try {
-            for (int i = leases.size() - 1; i >= 0; i--) {
-                frames.push(leases.get(i).enter());
-            }
-            work.call();
-        } finally {
-            frames.forEach(RollbackRunner::closeFrame);
-        }
+        Leases.callWithin(leases, work);
         leases.forEach(Lease::ensureHeld);
-    }
-
-    private static void closeFrame(LeaseFrame frame) {
-        try {
-            frame.close();
-        } catch (LeaseLostException lost) {
-            log.debug("A lease was lost during a rollback, which therefore counts as failed", lost);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.Leases;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
 import java.time.Duration;
@@ -100,7 +101,7 @@ final class Takeover {
             UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of());
             return remaining == null ? CLOSED : new StillOpen(remaining.problem());
         } finally {
-            release(heldLeases.values());
+            Leases.closeAndWait(heldLeases.values());
         }
     }
 
@@ -183,7 +184,7 @@ final class Takeover {
             return CLOSED;
         } finally {
             heldLeases.keySet().removeAll(alreadyHeld.keySet());
-            release(heldLeases.values());
+            Leases.closeAndWait(heldLeases.values());
             owner.deactivate(id);
         }
     }
@@ -298,16 +299,6 @@ final class Takeover {
             return false;
         } finally {
             isAcquiring.remove();
-        }
-    }
-
-    static void release(Collection<Lease> leases) {
-        leases.forEach(Lease::close);
-        for (Lease lease : leases) {
-            if (!lease.closeAndWait()) {
-                // The store does not respond, and each further wait would take just as long
-                return;
-            }
         }
     }
 }

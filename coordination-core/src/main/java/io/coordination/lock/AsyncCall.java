@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.Leases;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -42,19 +43,7 @@ final class AsyncCall {
 
     private static <T extends @Nullable Object> void releaseAndComplete(
             Lease lease, T value, @Nullable Throwable failure, CompletableFuture<T> result) {
-        Throwable effectiveFailure = failure;
-        try {
-            lease.ensureHeld();
-        } catch (LeaseLostException lost) {
-            if (failure == null) {
-                effectiveFailure = lost;
-            } else {
-                failure.addSuppressed(lost);
-            }
-        } catch (IllegalStateException closedByBody) {
-            // The body may release the lease early.
-        }
-        Throwable finalFailure = effectiveFailure;
+        Throwable finalFailure = Leases.addLoss(lease, failure);
         lease.closeAsync().thenRun(() -> {
             if (finalFailure == null) {
                 result.complete(value);

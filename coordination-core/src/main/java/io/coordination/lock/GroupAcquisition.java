@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.Leases;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ final class GroupAcquisition {
     /** Returns all leases combined into one. Throws {@link LeaseLostException} if one of them has already been lost. */
     Lease finish() {
         LeaseGroup group = new LeaseGroup(acquired);
-        group.throwIfLost();
+        Leases.throwIfLost(group);
         lossListenerRemovals.forEach(Runnable::run);
         return group;
     }
@@ -113,12 +114,7 @@ final class GroupAcquisition {
     /** Returns the loss that ended the wait, or null if no lease was lost. */
     @Nullable
     LeaseLostException leaseLoss() {
-        try {
-            new LeaseGroup(acquired).throwIfLost();
-            return null;
-        } catch (LeaseLostException lost) {
-            return lost;
-        }
+        return acquired.isEmpty() ? null : (LeaseLostException) Leases.addLoss(new LeaseGroup(acquired), null);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.Leases;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -69,16 +70,8 @@ final class LeaseGroup implements Lease {
     @Override
     public void ensureHeld() {
         // A lease that was closed early must not hide the loss of another one
-        throwIfLost();
+        leases.forEach(Leases::throwIfLost);
         leases.forEach(Lease::ensureHeld);
-    }
-
-    void throwIfLost() {
-        for (Lease lease : leases) {
-            if (lease.state() == LeaseState.LOST) {
-                lease.ensureHeld();
-            }
-        }
     }
 
     @Override
@@ -102,7 +95,7 @@ final class LeaseGroup implements Lease {
 
     @Override
     public Lease reenter() {
-        throwIfLost();
+        leases.forEach(Leases::throwIfLost);
         Map<Resource, Lease> handles = new LinkedHashMap<>();
         try {
             byResource.forEach((resource, lease) -> handles.put(resource, lease.reenter()));

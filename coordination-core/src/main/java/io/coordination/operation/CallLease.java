@@ -2,15 +2,15 @@ package io.coordination.operation;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
+import io.coordination.lock.internal.Leases;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The lease of an operation, which is acquired before its body and held through its rollback. */
@@ -38,15 +38,22 @@ final class CallLease {
         return heldLease;
     }
 
+    /** Gives up the lease, and returns it to the caller to close. */
+    Stream<Lease> take() {
+        Lease current = heldLease;
+        heldLease = null;
+        return Stream.ofNullable(current);
+    }
+
     /** Acquires the lease for the body, unless an earlier attempt already did. */
-    Lease acquireForBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
+    Lease acquireForBody(Consumer<Throwable> onLost) throws InterruptedException {
         Lease current = heldLease;
         if (current != null) {
             current.ensureHeld();
             return current;
         }
         Lease acquired = acquire(lockSet);
-        acquired.onLost(loss -> onLost.accept(toLeaseLostException(acquired)));
+        acquired.onLost(loss -> onLost.accept(Objects.requireNonNull(Leases.addLoss(acquired, null))));
         return acquired;
     }
 
@@ -84,42 +91,5 @@ final class CallLease {
         Lease acquired = LockSets.acquire(manager, locks);
         heldLease = acquired;
         return acquired;
-    }
-
-    @Nullable
-    LeaseLostException lossException() {
-        Lease current = heldLease;
-        return current == null || current.state() != LeaseState.LOST ? null : toLeaseLostException(current);
-    }
-
-    /** Releases all leases before waiting for the first, so that the releases share one store call. */
-    static void closeAndWait(List<CallLease> leases) {
-        List<Lease> closed =
-                leases.stream().map(CallLease::close).filter(Objects::nonNull).toList();
-        for (Lease lease : closed) {
-            if (!lease.closeAndWait()) {
-                return;
-            }
-        }
-    }
-
-    /** Releases and returns the lease that was held, or returns null if there was none. */
-    private @Nullable Lease close() {
-        Lease current = heldLease;
-        if (current != null) {
-            current.close();
-            heldLease = null;
-        }
-        return current;
-    }
-
-    private static LeaseLostException toLeaseLostException(Lease lostLease) {
-        try {
-            lostLease.ensureHeld();
-        } catch (LeaseLostException e) {
-            return e;
-        }
-        throw new IllegalStateException(
-                "The lease on " + lostLease.resource() + " was reported as lost, but is still held.");
     }
 }

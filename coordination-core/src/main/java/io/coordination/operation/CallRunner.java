@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
-import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.Lease;
+import io.coordination.lock.internal.Leases;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.EffectQueue;
@@ -10,12 +11,11 @@ import io.coordination.runtime.internal.FailureLog;
 import io.coordination.runtime.internal.Futures;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -167,10 +167,7 @@ final class CallRunner {
             try {
                 threads.joinTransaction(
                         call,
-                        () -> stepLock.runStep((now, effects) -> {
-                            lifecycle.onCallerRolledBack(call, now, effects);
-                            return call;
-                        }),
+                        () -> stepLock.run((now, effects) -> lifecycle.onCallerRolledBack(call, now, effects)),
                         committed -> new Execution(call, false).onTransactionEnded(committed));
             } catch (RuntimeException | Error ex) {
                 log.error("{} could not join the transaction of its caller", call, ex);
@@ -184,26 +181,20 @@ final class CallRunner {
             run(isBlocked ? offload(nextStep) : offloadIfCallerReleased(nextStep));
         }
 
-        /**
-         * Waits for the stage without blocking. The operation is continued by whichever comes second: this thread after
-         * registering its callback, or the thread that completes the stage.
-         */
+        /** Continues the operation when the stage completes, without blocking. */
         private @Nullable Step awaitStage(int attempt, CompletionStage<?> stage) {
-            AtomicReference<@Nullable Result> resultHolder = new AtomicReference<>();
-            AtomicBoolean firstThreadArrived = new AtomicBoolean();
+            CompletableFuture<Result> completion = new CompletableFuture<>();
             try {
-                stage.whenComplete((value, failure) -> {
-                    Result result = new Result(value, failure);
-                    if (resultHolder.compareAndSet(null, result) && firstThreadArrived.getAndSet(true)) {
-                        new Execution(call, false).onAsyncCompletion(attempt, result);
-                    }
-                });
+                stage.whenComplete((value, failure) -> completion.complete(new Result(value, failure)));
             } catch (RuntimeException | Error callbackFailure) {
                 return onBodyExit(attempt, true, null, callbackFailure);
             }
-            return firstThreadArrived.getAndSet(true)
-                    ? onStageCompleted(attempt, Objects.requireNonNull(resultHolder.get()))
-                    : null;
+            if (completion.isDone()) {
+                return onStageCompleted(attempt, completion.join());
+            }
+            Object unused =
+                    completion.thenAccept(result -> new Execution(call, false).onAsyncCompletion(attempt, result));
+            return null;
         }
 
         /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
@@ -218,11 +209,8 @@ final class CallRunner {
         private @Nullable Step onStageCompleted(int attempt, Result stageResult) {
             Throwable wrapper = stageResult.failure();
             Throwable failure = wrapper == null ? null : Futures.unwrap(wrapper);
-            LeaseLostException loss = call.lease == null ? null : call.lease.lossException();
-            if (failure != null && loss != null && failure != loss) {
-                failure.addSuppressed(loss);
-            }
-            return onBodyExit(attempt, true, stageResult.value(), failure == null ? loss : failure);
+            Lease lease = call.lease == null ? null : call.lease.heldLease();
+            return onBodyExit(attempt, true, stageResult.value(), Leases.addLoss(lease, failure));
         }
 
         private @Nullable Step onBodyExit(
@@ -263,7 +251,7 @@ final class CallRunner {
             if (failure != null && outcome.failure() == null) {
                 log.warn("{} has succeeded, because its transaction was committed before this failure", call, failure);
             } else if (failure != null
-                    && call.commitState() == Commit.COMMITTED
+                    && stepLock.runLocked(() -> call.requireRun().commit.state) == Commit.COMMITTED
                     && call.operation.rollback() != null
                     && !call.operation.needsNoRollbackAfter(failure)
                     && committedFailures.once(call.name())) {
@@ -322,10 +310,7 @@ final class CallRunner {
             if (rollback != null) {
                 invocation.runRollback(target, rollback, context, failedRollbacks);
                 if (invocation.thrown != null) {
-                    stepLock.runStep((now, effects) -> {
-                        lifecycle.cancelNested(call, now, effects);
-                        return call;
-                    });
+                    stepLock.run((now, effects) -> lifecycle.cancelNested(call, now, effects));
                 }
                 awaitNested(call);
             }
@@ -399,7 +384,9 @@ final class CallRunner {
         }
 
         private void releaseLeases() {
-            CallLease.closeAndWait(stepLock.runLocked(call::takeLeases));
+            Leases.closeAndWait(stepLock.runLocked(call::takeLeases).stream()
+                    .flatMap(CallLease::take)
+                    .toList());
         }
     }
 }

@@ -2,12 +2,13 @@ package io.coordination.operation;
 
 import io.coordination.lock.Lease;
 import io.coordination.operation.OperationInterceptor.Result;
+import io.coordination.operation.internal.CommittingCall;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Exposes an {@link OperationCall} to its interceptor. */
-record CallView(OperationCall<?> call) implements InterceptedCall {
+record CallView(OperationCall<?> call) implements CommittingCall {
 
     @Override
     public OperationContext context() {
@@ -80,6 +81,25 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
             OperationRun run = call.requireRun();
             run.commit.isRecorded = run.commit.isSucceeding() || run.beginCommit(new Result(null, null));
             return run.commit.isRecorded;
+        });
+    }
+
+    @Override
+    public boolean tryBeginCommit(@Nullable Object value, @Nullable Throwable failure) {
+        return call.owner.withLock(() -> call.requireRun().beginCommit(new Result(value, failure)));
+    }
+
+    @Override
+    public Commit commitState() {
+        return call.owner.withLock(() -> call.requireRun().commit.state);
+    }
+
+    @Override
+    public void onCommitEnded(Commit state) {
+        call.owner.runStep((now, effects) -> {
+            call.requireRun().commit.end(state);
+            effects.wakeAt(call.requireRun().wakeAt());
+            return state;
         });
     }
 

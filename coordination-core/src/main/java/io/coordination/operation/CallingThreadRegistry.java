@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks, for each thread, which operation it is running and which operations participate in its transactions. */
 final class CallingThreadRegistry {
 
-    private final StepLock stepLock;
+    final StepLock stepLock;
     private final ThreadLocal<@Nullable OperationCall<?>> current = new ThreadLocal<>();
 
     /** Its operations keep a caller alive. The last one may end on another thread, which cannot remove the entry. */

@@ -2,7 +2,6 @@ package io.coordination.operation;
 
 import io.coordination.lock.Lease;
 import io.coordination.operation.ResultFuture.Milestone;
-import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SystemScheduler;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -257,13 +257,12 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
 
     @Override
     public void close() {
-        stepLock.runStep((now, effects) -> {
+        stepLock.run((now, effects) -> {
             shutdown.rejectsSubmissions = true;
             shutdown.begin(now.nanos());
             abandonExiting(now, effects);
             lifecycle.cancelAll("the executor " + name + " is closed", now, effects);
             stepLock.recordProgress();
-            return name;
         });
         // Give interrupted bodies time to exit and roll back. Do not wait for an operation that is closing the executor
         // itself.
@@ -273,10 +272,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 () -> listRunning().stream()
                         .allMatch(task -> callingOperation != null
                                 && task.outermostOperation() == callingOperation.outermostOperation()));
-        stepLock.runStep((now, effects) -> {
-            listRunning().forEach(task -> abandon((OperationCall<?>) task, now, effects));
-            return name;
-        });
+        stepLock.run((now, effects) -> listRunning().forEach(task -> abandon((OperationCall<?>) task, now, effects)));
         stepLock.alarm.close();
         if (ownsScheduler) {
             scheduler.close();
@@ -334,8 +330,13 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     }
 
     @Override
-    public boolean cancel(OperationCall<?> call, Throwable cause) {
-        return stepLock.runStep((now, effects) -> lifecycle.cancel(call, cause, now, effects));
+    public OperationLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    @Override
+    public <R> R runStep(BiFunction<Moment, LifecycleEffects, R> step) {
+        return stepLock.runStep(step::apply);
     }
 
     @Override
@@ -356,14 +357,6 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     }
 
     @Override
-    public void onLockAcquired(OperationCall<?> call) {
-        stepLock.runStep((now, effects) -> {
-            lifecycle.lockWaits.onLockAcquired(call);
-            return call;
-        });
-    }
-
-    @Override
     public void awaitNested(OperationCall<?> call) {
         runner.awaitNested(call);
     }
@@ -371,19 +364,5 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     @Override
     public void shareLease(OperationCall<?> call, Lease lease) {
         threads.shareLease(call, lease);
-    }
-
-    @Override
-    public void onCommitEnded(OperationCall<?> call, Commit state) {
-        stepLock.runStep((now, effects) -> {
-            call.requireRun().commit.end(state);
-            effects.wakeAt(call.requireRun().wakeAt());
-            return call;
-        });
-    }
-
-    @Override
-    public void retainId(OperationTask finished, OperationOutcome outcome) {
-        lifecycle.scheduler.registry.retainOutcome(finished, new Completion(outcome, null, now().nanos()));
     }
 }

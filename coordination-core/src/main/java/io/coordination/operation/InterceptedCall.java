@@ -1,7 +1,6 @@
 package io.coordination.operation;
 
 import io.coordination.Internal;
-import io.coordination.lock.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,9 +76,6 @@ public interface InterceptedCall {
      * @return false if the call had already been cancelled
      */
     boolean beginCommit();
-
-    /** Lets the rest of the saga or the transaction enter a lease that is kept until the outermost call has ended. */
-    default void shareLease(Lease lease) {}
 
     /** {@return the exception for a call whose id is already in use} */
     OperationRejectedException createDuplicateException(String message);

@@ -3,8 +3,6 @@ package io.coordination.operation;
 import io.coordination.lock.Lease;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.ResultFuture.Milestone;
-import io.coordination.operation.internal.CommittingCall;
-import io.coordination.operation.internal.OutcomeFuture;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
@@ -17,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.Condition;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * need in addition to the scheduling state in {@link OperationTask}.
  */
 final class OperationCall<T extends @Nullable Object> extends OperationTask
-        implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source, CommittingCall {
+        implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
 
     /** The executor that runs the operation. */
     interface Owner {
@@ -34,7 +33,9 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
         Moment now();
 
-        boolean cancel(OperationCall<?> call, Throwable reason);
+        OperationLifecycle lifecycle();
+
+        <R> R runStep(BiFunction<Moment, LifecycleEffects, R> step);
 
         /**
          * Waits until an operation has reached the given milestone, and lends it the calling thread's execution slot if
@@ -48,22 +49,10 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         /** See {@link OperationContext#attach}. */
         Runnable attach(OperationCall<?> call);
 
-        /** See {@link LockWaits}. */
-        void onLockAcquired(OperationCall<?> call);
-
         void awaitNested(OperationCall<?> call);
 
-        /** See {@link CommittingCall#onCommitEnded}. */
-        void onCommitEnded(OperationCall<?> call, Commit state);
-
-        /** Lets the rest of the call's saga or transaction enter a lease that the call keeps. */
+        /** See {@link CallingThreadRegistry#shareLease}. */
         void shareLease(OperationCall<?> call, Lease lease);
-
-        /**
-         * Retains the id of a finished operation after that id was exposed to the application, because other operations
-         * may now depend on it.
-         */
-        void retainId(OperationTask finished, OperationOutcome outcome);
     }
 
     final Owner owner;
@@ -72,7 +61,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     private final long submittedMicros;
 
     /** The outcome, for waiting threads. Callers cannot attach stages to it, so completing it never runs user code. */
-    private final CompletableFuture<T> outcomeFuture = new OutcomeFuture<>();
+    private final CompletableFuture<T> outcomeFuture = new CompletableFuture<>();
     /** Created on demand, like {@code settled}. */
     private volatile @Nullable ResultFuture<T> result;
 
@@ -133,7 +122,10 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
             owner.withLock(() -> {
                 isIdKnown = true;
                 if (report != null && outer == null) {
-                    owner.retainId(this, report.outcome());
+                    // Other operations may now depend on it
+                    Completion completion =
+                            new Completion(report.outcome(), null, owner.now().nanos());
+                    owner.lifecycle().scheduler.registry.retainOutcome(this, completion);
                 }
                 return id;
             });
@@ -197,10 +189,8 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public T await() throws InterruptedException {
         try {
-            if (!outcomeFuture.isDone()) {
-                owner.await(this, Milestone.CALLER_NOTIFIED, Long.MAX_VALUE);
-            }
-            return outcomeFuture.get();
+            boolean hasValue = outcomeFuture.isDone() && !outcomeFuture.isCompletedExceptionally();
+            return hasValue ? outcomeFuture.get() : result().get();
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             if (cause instanceof RuntimeException unchecked) {
@@ -215,7 +205,11 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public boolean cancel(String reason) {
-        return owner.cancel(this, new OperationCancelledException(this, reason));
+        return cancel(new OperationCancelledException(this, reason));
+    }
+
+    boolean cancel(Throwable cause) {
+        return owner.runStep((now, effects) -> owner.lifecycle().cancel(this, cause, now, effects));
     }
 
     @Override
@@ -226,21 +220,6 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public InterceptedCall interceptedCall() {
         return new CallView(this);
-    }
-
-    @Override
-    public boolean tryBeginCommit(@Nullable Object value, @Nullable Throwable failure) {
-        return owner.withLock(() -> requireRun().beginCommit(new OperationInterceptor.Result(value, failure)));
-    }
-
-    @Override
-    public Commit commitState() {
-        return owner.withLock(() -> requireRun().commit.state);
-    }
-
-    @Override
-    public void onCommitEnded(Commit state) {
-        owner.onCommitEnded(this, state);
     }
 
     @Override

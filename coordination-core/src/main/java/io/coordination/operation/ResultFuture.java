@@ -3,6 +3,7 @@ package io.coordination.operation;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -39,11 +40,13 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     private final Source source;
     private final Milestone milestone;
     private final CompletableFuture<T> delegate;
+    private final CompletableFuture<?> ended;
 
     ResultFuture(Source source, Milestone milestone, CompletableFuture<T> delegate) {
         this.source = source;
         this.milestone = milestone;
         this.delegate = delegate;
+        this.ended = delegate.handle((value, failure) -> true);
     }
 
     void setResult(T value) {
@@ -78,7 +81,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public T getNow(T valueIfAbsent) {
-        return delegate.getNow(valueIfAbsent);
+        return unlessCancelled().getNow(valueIfAbsent);
     }
 
     /**
@@ -104,7 +107,8 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone()) {
             source.await(milestone, Long.MAX_VALUE);
         }
-        return delegate.get();
+        ended.get();
+        return unlessCancelled().get();
     }
 
     @Override
@@ -112,7 +116,8 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone() && !source.await(milestone, unit.toNanos(timeout))) {
             throw new TimeoutException("The operation " + LogText.of(source.id()) + " did not finish in time.");
         }
-        return delegate.get(timeout, unit);
+        ended.get(timeout, unit);
+        return unlessCancelled().get();
     }
 
     @Override
@@ -128,7 +133,16 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (isInterrupted) {
             InterruptibleThread.interruptAgain();
         }
-        return delegate.join();
+        ended.join();
+        return unlessCancelled().join();
+    }
+
+    /** Newer JDKs, such as 25, throw a plain exception, so callers could not catch the subclass that names the operation. */
+    private CompletableFuture<T> unlessCancelled() {
+        if (isCancelled()) {
+            throw (CancellationException) exceptionNow();
+        }
+        return delegate;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.coordination.time.TimeSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -61,6 +62,13 @@ final class StepLock {
         R result = runStep(action, effects);
         effects.run();
         return result;
+    }
+
+    void run(BiConsumer<Moment, StepEffects> step) {
+        runStep((now, effects) -> {
+            step.accept(now, effects);
+            return now;
+        });
     }
 
     /** Runs a step. The caller must run {@code effects} afterwards. */

@@ -86,12 +86,12 @@ final class UserCodeInvocation {
             return run();
         }
         boolean isFirst = call.lease.heldLease() == null;
-        Lease bodyLease = call.lease.acquireForBody(loss -> call.owner.cancel(call, loss));
+        Lease bodyLease = call.lease.acquireForBody(call::cancel);
         if (isFirst && (call.outer != null || call.unregisterTransaction != null)) {
             threads.shareLease(call, bodyLease);
         }
         if (call.mayLoseSlot) {
-            call.owner.onLockAcquired(call);
+            threads.stepLock.run((now, effects) -> threads.stepLock.lifecycle.lockWaits.onLockAcquired(call));
         }
         Object result = null;
         // If the lease is lost, closing its {@code LeaseFrame} throws LeaseLostException, or adds it to the body's
@@ -232,7 +232,7 @@ final class UserCodeInvocation {
 
     private InterruptibleThread resolveInterruptibleThread() {
         for (OperationCall<?> current = call; current != null; current = (OperationCall<?>) current.outer) {
-            if (current != call && findRollbackOnCallingThread(current) != null) {
+            if (current != call && ifOnCallingThread(current.runningRollback) != null) {
                 // A rollback suppresses interrupts only for itself, not for operations nested in it.
                 break;
             }
@@ -249,19 +249,14 @@ final class UserCodeInvocation {
 
     /** Returns the body or rollback of the outer operation if it is running on the calling thread. */
     private @Nullable RunningBody findOuterBody() {
-        OperationCall<?> outer = (OperationCall<?>) call.outer;
-        if (outer == null) {
+        if (!(call.outer instanceof OperationCall<?> outer)) {
             return null;
         }
-        RunningBody runningRollback = findRollbackOnCallingThread(outer);
-        return runningRollback == null ? filterOnCallingThread(outer.runningBody) : runningRollback;
+        RunningBody rollback = ifOnCallingThread(outer.runningRollback);
+        return rollback == null ? ifOnCallingThread(outer.runningBody) : rollback;
     }
 
-    private static @Nullable RunningBody findRollbackOnCallingThread(OperationCall<?> operationCall) {
-        return filterOnCallingThread(operationCall.runningRollback);
-    }
-
-    private static @Nullable RunningBody filterOnCallingThread(@Nullable RunningBody body) {
+    private static @Nullable RunningBody ifOnCallingThread(@Nullable RunningBody body) {
         return body != null && body.isOnCallingThread() ? body : null;
     }
 

@@ -1,9 +1,11 @@
 package io.coordination.operation.internal;
 
+import io.coordination.lock.Lease;
+import io.coordination.operation.InterceptedCall;
 import org.jspecify.annotations.Nullable;
 
-/** The context of a call whose body commits a transaction of its own. Both then have one outcome. */
-public interface CommittingCall {
+/** A call whose body commits a transaction of its own. Both then have one outcome. */
+public interface CommittingCall extends InterceptedCall {
 
     /** The state of that transaction. A savepoint counts as one that is never committed. */
     enum Commit {
@@ -26,4 +28,7 @@ public interface CommittingCall {
     Commit commitState();
 
     void onCommitEnded(Commit state);
+
+    /** Lets the rest of the saga or the transaction enter a lease that is kept until the outermost call has ended. */
+    void shareLease(Lease lease);
 }

@@ -4,8 +4,8 @@ import io.coordination.lock.DistributedLockManager
 import io.coordination.lock.Lease
 import io.coordination.lock.LeaseLostException
 import io.coordination.lock.LockSet
+import io.coordination.lock.internal.Leases
 import io.coordination.spring.internal.lock.LeaseContext
-import io.coordination.spring.internal.lock.LostLeases
 import io.coordination.spring.internal.lock.SubscriptionLease
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.NonCancellable
@@ -81,7 +81,7 @@ internal suspend fun <T> runAndReportLeaseLoss(lease: Lease, work: suspend () ->
         try {
             coroutineScope { work() }
         } catch (failure: Throwable) {
-            val lost = LostLeases.findLossException(lease)
+            val lost = Leases.addLoss(lease, null)
             when {
                 lost == null || failure is LeaseLostException -> Unit
                 failure !is CancellationException -> failure.addSuppressed(lost)
@@ -89,6 +89,6 @@ internal suspend fun <T> runAndReportLeaseLoss(lease: Lease, work: suspend () ->
             }
             throw failure
         }
-    LostLeases.throwIfLost(lease)
+    Leases.throwIfLost(lease)
     return result
 }

@@ -16,11 +16,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * A Spring transaction of the calling thread. Every feature asks here whether it runs inside a transaction, and how
@@ -85,6 +91,7 @@ public final class ThreadTransaction {
 
     private volatile Phase phase = Phase.RUNNING;
     private boolean isSuspended;
+    private boolean isWatchedEvenIfReadOnly;
 
     /** Whether the manager has committed or rolled back, so that the connection has no work of this transaction. */
     boolean isEndConfirmed;
@@ -220,6 +227,19 @@ public final class ThreadTransaction {
         return rollbackWatch.isInSavepoint();
     }
 
+    /** Returns the part of this transaction that belongs to a running method, or null if the method has not declared one. */
+    public @Nullable TransactionStatus statusOf(MethodInvocation method) {
+        try {
+            TransactionStatus declared = TransactionAspectSupport.currentTransactionStatus();
+            // Spring names a status after its method, so any other name belongs to a caller
+            String methodName = ClassUtils.getQualifiedMethodName(
+                    method.getMethod(), AopUtils.getTargetClass(Objects.requireNonNull(method.getThis())));
+            return declared.getTransactionName().equals(methodName) && declared.hasTransaction() ? declared : null;
+        } catch (NoTransactionException begunByCode) {
+            return null;
+        }
+    }
+
     /** Whether PostgreSQL refuses all further statements, because one has failed. */
     public boolean isAborted() {
         return connection != null && !connection.isUnused() && connection.isAborted(false);
@@ -284,15 +304,7 @@ public final class ThreadTransaction {
     /** Like {@link #watch()}, for work that is undone with the transaction even if that cannot write. */
     public void watchEvenIfReadOnly() {
         watch();
-        if (isReadOnly) {
-            attribute(
-                    TransactionAbortedException.class,
-                    unused -> commitActions.add(() -> {
-                        if (isAborted()) {
-                            throw new TransactionAbortedException(name);
-                        }
-                    }));
-        }
+        isWatchedEvenIfReadOnly = true;
     }
 
     /**
@@ -401,7 +413,7 @@ public final class ThreadTransaction {
 
     private void verifyAndSend() {
         TransactionState state = rollbackWatch.check();
-        if (state == TransactionState.ROLLED_BACK) {
+        if (state == TransactionState.ROLLED_BACK || isReadOnly && isWatchedEvenIfReadOnly && isAborted()) {
             throw new TransactionAbortedException(name);
         }
         if (state == TransactionState.MAY_HAVE_COMMITTED) {

@@ -1,7 +1,7 @@
 package io.coordination.spring.internal.lock;
 
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.internal.Leases;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,23 +52,17 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
     // Checks for a loss before the release, because a released lease no longer reports that it was lost
     private void releaseAndComplete(@Nullable T value, @Nullable Throwable failure) {
         if (hasEnded.compareAndSet(false, true)) {
-            LeaseLostException lost = LostLeases.findLossException(lease);
-            Object unused = lease.closeAsync().thenRun(() -> completeWith(value, failure, lost));
+            Throwable effective = Leases.addLoss(lease, failure);
+            Object unused = lease.closeAsync().thenRun(() -> completeWith(value, effective));
         }
     }
 
-    private void completeWith(@Nullable T value, @Nullable Throwable failure, @Nullable LeaseLostException lost) {
-        if (failure != null) {
-            if (lost != null) {
-                failure.addSuppressed(lost);
-            }
+    private void completeWith(@Nullable T value, @Nullable Throwable failure) {
+        if (failure == null) {
+            complete(value);
+        } else {
             beforeFailure.accept(failure);
             completeExceptionally(failure);
-        } else if (lost != null) {
-            beforeFailure.accept(lost);
-            completeExceptionally(lost);
-        } else {
-            complete(value);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.coordination.spring.internal.lock;
 
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockSet;
+import io.coordination.lock.internal.Leases;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.annotation.ReturnType;
@@ -50,19 +50,12 @@ public record ReactiveCall(LockedMethod method) implements MethodCall {
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));
         }
         // Check before the release, because Reactor wraps failures during cleanup
-        return body.doOnComplete(() -> LostLeases.throwIfLost(lease))
+        return body.doOnComplete(() -> Leases.throwIfLost(lease))
                 .doOnError(failure -> {
-                    addLossAsSuppressed(lease, failure);
+                    Leases.addLoss(lease, failure);
                     method.onAttemptFailed(call, lease, failure);
                 })
                 .doOnCancel(() -> LeaseContext.markCancelled(lockedContext))
                 .contextWrite(lockedContext);
-    }
-
-    private static void addLossAsSuppressed(Lease lease, Throwable failure) {
-        LeaseLostException lost = LostLeases.findLossException(lease);
-        if (lost != null && !(failure instanceof LeaseLostException)) {
-            failure.addSuppressed(lost);
-        }
     }
 }

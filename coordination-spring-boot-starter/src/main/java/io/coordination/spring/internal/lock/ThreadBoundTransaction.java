@@ -4,6 +4,7 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.internal.Leases;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -49,7 +50,7 @@ public final class ThreadBoundTransaction implements RunningTransaction {
 
         @Override
         public void beforeCommit(boolean readOnly) {
-            LostLeases.throwIfLost(lease);
+            Leases.throwIfLost(lease);
         }
 
         @Override
@@ -82,11 +83,7 @@ public final class ThreadBoundTransaction implements RunningTransaction {
         void close(Lease lease) {
             lease.close();
             if (++closedCount == leases.size()) {
-                for (Lease closedLease : leases) {
-                    if (!closedLease.closeAndWait()) {
-                        return;
-                    }
-                }
+                Leases.closeAndWait(leases);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.Leases;
 import io.coordination.runtime.internal.Delays;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -166,7 +167,7 @@ final class TransactionBoundLeases {
 
         @Override
         public Mono<Void> beforeCommit(boolean readOnly) {
-            return Mono.fromRunnable(() -> leases.values().forEach(LostLeases::throwIfLost));
+            return Mono.fromRunnable(() -> leases.values().forEach(Leases::throwIfLost));
         }
 
         /** Closes all leases before waiting for the store, so that the releases are batched into one call. */

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.operation;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockSet;
+import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.spring.internal.annotation.MethodCall;
@@ -59,7 +60,7 @@ final class OperationCall {
         }
         markStarted(context);
         // An invocation can proceed only once, and operations are retried
-        invocation.setUserAttribute(OwnTransaction.CONTEXT, context);
+        invocation.setUserAttribute(OwnTransaction.CALL, InterceptedCall.of(context));
         return MethodCall.PROCEED.call(invocation.invocableClone());
     }
 

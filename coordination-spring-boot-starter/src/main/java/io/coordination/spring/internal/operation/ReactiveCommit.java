@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.operation;
 
+import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.internal.CommittingCall;
 import java.util.concurrent.CancellationException;
@@ -24,8 +25,9 @@ final class ReactiveCommit {
 
     private static void begin(ContextView context) {
         OperationContext operation = context.getOrDefault(OperationContext.class, null);
-        if (operation instanceof CommittingCall call && !call.tryBeginCommit(null, null)) {
-            throw new CancellationException("The operation " + operation.name() + " was cancelled before its commit.");
+        if (InterceptedCall.of(operation) instanceof CommittingCall call && !call.tryBeginCommit(null, null)) {
+            throw new CancellationException(
+                    "The operation " + call.operation().name() + " was cancelled before its commit.");
         }
     }
 }

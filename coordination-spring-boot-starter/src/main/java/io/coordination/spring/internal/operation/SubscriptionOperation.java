@@ -1,12 +1,13 @@
 package io.coordination.spring.internal.operation;
 
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.Leases;
 import io.coordination.operation.AsyncOperationBody;
 import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
@@ -15,8 +16,6 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.lock.LeaseContext;
 import io.coordination.spring.internal.lock.OuterTransaction;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -168,7 +167,8 @@ public final class SubscriptionOperation {
 
     /** Ends a body whose work was cancelled. That may not stop a commit, whose outcome is then unknown. */
     public void abandon(OperationContext operation, CompletableFuture<?> body) {
-        if (operation instanceof CommittingCall commit && commit.commitState() == CommittingCall.Commit.RUNNING) {
+        if (InterceptedCall.of(operation) instanceof CommittingCall commit
+                && commit.commitState() == CommittingCall.Commit.RUNNING) {
             // Such an operation cannot be cancelled, but its transaction must not go on without the lock
             refuseCommit.run();
             commit.onCommitEnded(CommittingCall.Commit.UNKNOWN);
@@ -192,35 +192,20 @@ public final class SubscriptionOperation {
                         .toList();
     }
 
+    /** Binds the enclosing leases to this thread, so that the operation re-enters them instead of waiting for them. */
     private void startWithin(
             @Nullable OperationContext outerOperation, List<Lease> heldLeases, Operation<@Nullable Object> operation) {
         try {
-            track(startWithLeases(heldLeases, outerOperation, operation));
+            track(Leases.callWithin(
+                    heldLeases.stream()
+                            .filter(lease -> lease.state() != LeaseState.RELEASED)
+                            .toList(),
+                    () -> start(outerOperation, operation)));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             fail(interrupted);
-        } catch (RuntimeException failure) {
+        } catch (Exception failure) {
             fail(failure);
-        }
-    }
-
-    /**
-     * Temporarily binds the enclosing leases to this thread, so that the operation re-enters them instead of
-     * deadlocking on them.
-     */
-    private OperationHandle<@Nullable Object> startWithLeases(
-            List<Lease> heldLeases, @Nullable OperationContext outerOperation, Operation<@Nullable Object> operation)
-            throws InterruptedException {
-        Deque<LeaseFrame> frames = new ArrayDeque<>();
-        try {
-            for (Lease lease : heldLeases) {
-                if (lease.state() != LeaseState.RELEASED) {
-                    frames.push(lease.enter());
-                }
-            }
-            return start(outerOperation, operation);
-        } finally {
-            frames.forEach(LeaseFrame::leave);
         }
     }
 
