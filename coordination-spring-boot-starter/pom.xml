@@ -181,6 +181,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- Tells which user may get the stored response of a durable operation -->
+            <groupId>org.springframework.security</groupId>
+            <artifactId>spring-security-core</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <!-- Annotations only; not needed at runtime -->
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>

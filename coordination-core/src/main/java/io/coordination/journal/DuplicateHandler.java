@@ -6,7 +6,6 @@ import io.coordination.operation.OperationInterceptor;
 import io.coordination.operation.WhenDuplicate;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.ExponentialBackoff;
-import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
 import java.util.Objects;
@@ -21,7 +20,7 @@ record DuplicateHandler(
         InterceptedCall call,
         DurableDefinition definition,
         Fingerprint fingerprint,
-        CallerContext caller,
+        CallArguments arguments,
         RunningAttempt attempt,
         JournalComponents components) {
 
@@ -58,7 +57,7 @@ record DuplicateHandler(
             if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }
-            requireSameTenant(Objects.requireNonNull(earlierAttempt.step(earlierStepId)));
+            requireSameCaller(Objects.requireNonNull(earlierAttempt.step(earlierStepId)));
             if (outcome == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.OTHER_ARGUMENTS,
@@ -87,8 +86,14 @@ record DuplicateHandler(
         }
     }
 
-    private void requireSameTenant(StoredStep earlier) {
-        if (caller.hasOtherTenantThan(StoredValues.tenantOf(earlier))) {
+    private void requireSameCaller(StoredStep earlier) {
+        if (!arguments.mayGetResultOf(StoredValues.userOf(earlier))) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.OTHER_ARGUMENTS,
+                    "The id " + call.id() + " belongs to a call of another user. Use a different id.",
+                    null);
+        }
+        if (arguments.caller().hasOtherTenantThan(StoredValues.tenantOf(earlier))) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.OTHER_ARGUMENTS,
                     "The id " + call.id() + " belongs to a call of another tenant."

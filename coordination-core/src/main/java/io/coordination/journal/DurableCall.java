@@ -99,9 +99,8 @@ final class DurableCall implements JournaledInterceptor {
                     ? NO_FINGERPRINT
                     : arguments.fingerprint().get();
             intent = newIntent();
-            storedResult = new DuplicateHandler(
-                            call, definition, fingerprint, arguments.caller(), attempt(), components)
-                    .begin(intent);
+            storedResult =
+                    new DuplicateHandler(call, definition, fingerprint, arguments, attempt(), components).begin(intent);
         } catch (OperationRejectedException | CancellationException | LeaseLostException rejection) {
             throw rejection;
         } catch (RuntimeException failure) {
@@ -136,6 +135,7 @@ final class DurableCall implements JournaledInterceptor {
                 ? values.toText()
                 : values.withFingerprint(fingerprint)
                         .withTenant(arguments.caller().tenant())
+                        .withUser(arguments.user())
                         .toText();
     }
 
@@ -206,6 +206,9 @@ final class DurableCall implements JournaledInterceptor {
 
     private Result recordEnd(Result result) {
         if (isRoot) {
+            if (hasBegun() && result.value() != null && definition.rollbackUsesResult() && call.isInTransaction()) {
+                storeResultForRecovery(result.value());
+            }
             return outermostInterceptor.afterBody(result);
         }
         Journal.Transaction stepTransaction = ownTransaction;
@@ -233,6 +236,17 @@ final class DurableCall implements JournaledInterceptor {
             return new Result(
                     result.value(),
                     DurableOperationException.unavailable("The step " + call.id() + " is undone", failure));
+        }
+    }
+
+    private void storeResultForRecovery(Object value) {
+        String result = resultForRecovery(value);
+        try {
+            if (!result.isEmpty()) {
+                attempt().storeResult(intent(), result);
+            }
+        } catch (RuntimeException failure) {
+            log.debug("A rollback of {} after a crash may not receive the result", call.id(), failure);
         }
     }
 

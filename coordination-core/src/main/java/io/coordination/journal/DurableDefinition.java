@@ -20,6 +20,7 @@ import org.slf4j.Logger;
  * The definition of a durable operation: how its arguments and result are stored, and how it is undone.
  *
  * @param rollback null if there is nothing to undo
+ * @param rollbackUsesResult whether there is a rollback that can read the result
  */
 record DurableDefinition(
         String name,
@@ -27,6 +28,7 @@ record DurableDefinition(
         List<Parameter> parameters,
         Type resultType,
         @Nullable DurableRollback<List<@Nullable Object>> rollback,
+        boolean rollbackUsesResult,
         Function<List<? extends @Nullable Object>, Fingerprint> fingerprinter,
         JournalContext context) {
 

@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.Internal;
 import io.coordination.lock.LockOptions;
 import io.coordination.operation.AsyncOperationBody;
 import io.coordination.operation.InterceptedCall;
@@ -56,11 +57,22 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
      * @throws DurableOperationException if the argument cannot be stored
      */
     public Operation<R> of(A argument, Operation<R> operation) {
+        return of(argument, operation, "");
+    }
+
+    /**
+     * Like {@link #of(Object, Operation)}, for a result that no other user may get.
+     *
+     * @param user identifies the user without revealing the name; empty if anyone may get the result
+     * @hidden
+     */
+    @Internal
+    public Operation<R> of(A argument, Operation<R> operation, String user) {
         List<@Nullable Object> arguments = toArguments.apply(argument);
         DurableRollback<List<@Nullable Object>> rollback = definition.rollback();
         CallArguments storedArguments;
         try {
-            storedArguments = CallArguments.of(definition, arguments, operation.id() != null);
+            storedArguments = CallArguments.of(definition, arguments, operation.id() != null, user);
         } catch (DurableOperationException ex) {
             components.owner().refusedCount.increment();
             throw ex;
@@ -87,6 +99,7 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
             return other instanceof InterceptorFactory factory
+                    && arguments.mayGetResultOf(factory.arguments.user())
                     && !arguments
                             .caller()
                             .hasOtherTenantThan(factory.arguments.caller().tenant())

@@ -29,6 +29,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     private List<String> formerNames = List.of();
     private List<String> lockNames = List.of();
     private @Nullable DurableRollback<List<@Nullable Object>> rollback;
+    private boolean rollbackUsesResult = true;
 
     DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, JournalComponents components) {
         this.name = requireValidName(name);
@@ -88,6 +89,16 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     }
 
     /**
+     * Declares that the rollback cannot read the result, which saves a commit within a caller's transaction.
+     *
+     * @hidden
+     */
+    @Internal
+    public void declareRollbackWithoutResult() {
+        rollbackUsesResult = false;
+    }
+
+    /**
      * Registers the operation, so that this instance can run and recover it. Call this once, during application
      * startup.
      *
@@ -106,7 +117,14 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         reportProblems(codec, context.typePolicy());
         Objects.requireNonNull(components.journal());
         DurableDefinition definition = new DurableDefinition(
-                name, formerNames, parameters, resultType, rollback, codec.fingerprinter(parameters), context);
+                name,
+                formerNames,
+                parameters,
+                resultType,
+                rollback,
+                rollback != null && rollbackUsesResult,
+                codec.fingerprinter(parameters),
+                context);
         components.definitions().add(definition);
         components.definitions().addLockNames(lockNames);
         components.recovery().poll();

@@ -53,6 +53,19 @@ public record Intent(
         return id.endsWith("000000");
     }
 
+    /**
+     * Returns a step that only holds the result of this root, in place of arguments. The root's end record has to wait
+     * for the caller's transaction, so a crash would lose a result in that record.
+     */
+    Intent toResultStep(String result) {
+        String stepId = stepIdOf(attemptIdOf(id), MAX_POSITION);
+        return new Intent(stepId, stepId, name, operationId, false, "", List.of(), result, "", false, rollbackTimeout);
+    }
+
+    boolean isResultOfRoot() {
+        return id.endsWith(Integer.toString(MAX_POSITION));
+    }
+
     /** Returns a copy for use in another attempt. */
     Intent copy(String newId, boolean claimsId, boolean needsRollback) {
         return new Intent(

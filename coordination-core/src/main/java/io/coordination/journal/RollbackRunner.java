@@ -33,6 +33,7 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
             StoredStep step,
             DurableRollback<List<@Nullable Object>> rollback,
             List<@Nullable Object> arguments,
+            boolean hasReturned,
             @Nullable Object result,
             Headers headers) {}
 
@@ -50,12 +51,12 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
     List<UndoableStep> read(StoredAttempt attempt) throws UnreadableStepException {
         List<UndoableStep> steps = new ArrayList<>();
         for (StoredStep step : attempt.stepsToUndo()) {
-            steps.add(read(step));
+            steps.add(read(attempt, step));
         }
         return steps;
     }
 
-    private UndoableStep read(StoredStep step) throws UnreadableStepException {
+    private UndoableStep read(StoredAttempt attempt, StoredStep step) throws UnreadableStepException {
         String name = step.intent().name();
         DurableDefinition definition = definitions.find(name);
         DurableRollback<List<@Nullable Object>> rollback = definition == null ? null : definition.rollback();
@@ -66,13 +67,15 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
                     null);
         }
         End end = step.end();
+        String result = attempt.resultOf(step);
         try {
             StoredValues arguments = StoredValues.parse(step.intent().arguments());
             return new UndoableStep(
                     step,
                     rollback,
                     definition.readArguments(arguments),
-                    definition.readResult(end == null ? "" : end.result()),
+                    end != null && end.isSuccess() || !result.isEmpty(),
+                    definition.readResult(result),
                     arguments.headers().withoutOwn());
         } catch (RuntimeException ex) {
             // The message of any other exception may quote arguments
@@ -138,13 +141,12 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
             UndoableStep undoable, Map<Resource, Lease> heldLeases, int tries) {
         StoredStep step = undoable.step();
         Intent intent = step.intent();
-        End end = step.end();
-        boolean hasReturned = end != null && (end.isSuccess() || !end.result().isEmpty());
+        boolean hasReturned = undoable.hasReturned();
         return new RollbackContext(
                 intent.operationId(),
                 intent.name(),
                 hasReturned ? RollbackContext.Reason.OUTER_FAILED : RollbackContext.Reason.CANCELLED,
-                hasReturned ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED,
+                hasReturned ? BodyOutcome.SUCCEEDED : BodyOutcome.UNKNOWN,
                 new DurableOperationException(
                         DurableOperationException.Reason.ABORTED,
                         "The instance " + step.nodeId() + " has left the operation " + intent.operationId() + " open.",

@@ -119,6 +119,17 @@ final class RunningAttempt {
         return null;
     }
 
+    /** Commits the result of the root for a rollback after a crash. */
+    void storeResult(Intent root, String result) {
+        Intent step = root.toResultStep(result);
+        nestedOutcomes.put(step.id(), () -> true);
+        updateState(attempt -> {
+            attempt.addIntent(step);
+            attempt.tryBegin(step.id());
+        });
+        journal.begin(step, owner.id);
+    }
+
     void refreshFromRootStep() {
         StoredStep root = journal.step(rootId());
         updateState(attempt -> attempt.onRootRead(root));

@@ -50,6 +50,15 @@ record StoredAttempt(List<StoredStep> steps) {
                 .orElse(null);
     }
 
+    /** Returns the stored result of a step, or an empty string if there is none. */
+    String resultOf(StoredStep step) {
+        End end = step.end();
+        StoredStep last = steps.get(steps.size() - 1);
+        return step.intent().isRoot() && last.intent().isResultOfRoot()
+                ? last.intent().arguments()
+                : end == null ? "" : end.result();
+    }
+
     /** Returns the verdict (the end record of the root step), or null if the attempt can still succeed. */
     @Nullable
     End verdict() {

@@ -27,6 +27,9 @@ record StoredValues(String json, Headers headers) {
     /** The header with the tenant of a call that has an id. It is missing if the application had no propagator. */
     private static final String TENANT = Headers.OWN_PREFIX + "tenant";
 
+    /** The header with a digest of the only user who may get the result. */
+    private static final String USER = Headers.OWN_PREFIX + "user";
+
     /** This header is present if the array is only a placeholder. */
     private static final String NO_VALUES = Headers.OWN_PREFIX + "empty";
 
@@ -78,6 +81,14 @@ record StoredValues(String json, Headers headers) {
         return tenant == null ? this : new StoredValues(json, headers.withOptional(Map.of(TENANT, tenant)));
     }
 
+    StoredValues withUser(String user) {
+        return with(USER, user);
+    }
+
+    static String userOf(StoredStep step) {
+        return ofCall(step).header(USER);
+    }
+
     /** Whether a step was called with the same arguments. */
     static boolean hasSameArguments(StoredStep step, Fingerprint fingerprint) {
         return step.intent().fingerprint().equals(fingerprint.exact())
@@ -89,7 +100,7 @@ record StoredValues(String json, Headers headers) {
         return ofCall(step).headers.get(TENANT);
     }
 
-    /** The arguments of a step are erased at its end, so its result has the fingerprint and the tenant too. */
+    /** The arguments of a step are erased at its end, so its result has the fingerprint, the tenant and the user too. */
     private static StoredValues ofCall(StoredStep step) {
         End end = step.end();
         return parse(

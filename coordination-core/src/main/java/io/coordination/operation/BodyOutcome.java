@@ -9,5 +9,7 @@ public enum BodyOutcome {
     /** The body threw an exception. */
     FAILED,
     /** The body had not returned when the executor was closed. */
-    STILL_RUNNING
+    STILL_RUNNING,
+    /** The journal does not tell how the body of a durable operation has ended, as after a crash. It may have succeeded. */
+    UNKNOWN
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * rolled back.
  *
  * @param reason the reason for the rollback
- * @param body the outcome of the body; a failed body may have done part of its work
+ * @param body the outcome of the body; a failed body may have done part of its work, and one with an unknown outcome all of it
  * @param cause the exception that the body threw or that stopped it; if the body succeeded, the exception that ended
  *     the outer operation or the transaction
  * @param result the value that the body returned if it succeeded, even if it returned too late

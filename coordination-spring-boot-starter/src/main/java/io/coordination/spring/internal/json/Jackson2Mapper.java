@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializable;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -34,6 +35,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -221,8 +223,30 @@ public final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public byte[] writeAsApplication(Object value) {
-        return unchecked(() -> original.writeValueAsBytes(value));
+    public byte[] writeAsApplication(Object value, @Nullable Class<?> view) {
+        return unchecked(
+                () -> (view == null ? original.writer() : original.writerWithView(view)).writeValueAsBytes(value));
+    }
+
+    @Override
+    public Map<?, ?> withViews(Map<?, ?> entries, Function<Class<?>, Object> inView) {
+        @SuppressWarnings("serial")
+        final class ViewedMap extends LinkedHashMap<Object, Object> implements JsonSerializable {
+            @Override
+            public void serialize(JsonGenerator output, SerializerProvider context) throws IOException {
+                Class<?> view = context.getActiveView();
+                context.defaultSerializeValue(view == null ? new LinkedHashMap<>(this) : inView.apply(view), output);
+            }
+
+            @Override
+            public void serializeWithType(JsonGenerator output, SerializerProvider context, TypeSerializer types)
+                    throws IOException {
+                serialize(output, context);
+            }
+        }
+        ViewedMap map = new ViewedMap();
+        map.putAll(entries);
+        return map;
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.lang.reflect.Type;
 import java.time.Month;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +20,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonSerializable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
@@ -208,8 +210,28 @@ public final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public byte[] writeAsApplication(Object value) {
-        return original.writeValueAsBytes(value);
+    public byte[] writeAsApplication(Object value, @Nullable Class<?> view) {
+        return (view == null ? original.writer() : original.writerWithView(view)).writeValueAsBytes(value);
+    }
+
+    @Override
+    public Map<?, ?> withViews(Map<?, ?> entries, Function<Class<?>, Object> inView) {
+        @SuppressWarnings("serial")
+        final class ViewedMap extends LinkedHashMap<Object, Object> implements JacksonSerializable {
+            @Override
+            public void serialize(JsonGenerator output, SerializationContext context) {
+                Class<?> view = context.getActiveView();
+                context.writeValue(output, view == null ? new LinkedHashMap<>(this) : inView.apply(view));
+            }
+
+            @Override
+            public void serializeWithType(JsonGenerator output, SerializationContext context, TypeSerializer types) {
+                serialize(output, context);
+            }
+        }
+        ViewedMap map = new ViewedMap();
+        map.putAll(entries);
+        return map;
     }
 
     @Override

@@ -58,8 +58,11 @@ public interface Mapper {
 
     JacksonView inspect(Class<?> type);
 
-    /** Writes a value with the application's settings alone, as in the body of a response. */
-    byte[] writeAsApplication(Object value);
+    /** Writes a value with the application's settings alone and under a JSON view, as in the body of a response. */
+    byte[] writeAsApplication(Object value, @Nullable Class<?> view);
+
+    /** Returns a map with these entries. Under a JSON view, Jackson writes what the function returns for it instead. */
+    Map<?, ?> withViews(Map<?, ?> entries, Function<Class<?>, Object> inView);
 
     /**
      * Reads JSON as maps, lists, strings, booleans and exact numbers, regardless of the application's configuration.

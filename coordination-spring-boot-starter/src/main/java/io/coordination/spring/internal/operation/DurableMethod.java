@@ -8,6 +8,7 @@ import io.coordination.operation.Operation;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.ReturnType;
 import io.coordination.spring.internal.annotation.Signatures;
+import io.coordination.spring.internal.json.StoredResponses;
 import io.coordination.spring.internal.lock.DeclaredLock;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -21,14 +22,20 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.stereotype.Controller;
 
 /** A method with {@code @AtomicOperation(durable = true)}, registered with the journal. Thread-safe. */
 public final class DurableMethod {
 
     private final ConfigurableBeanFactory beans;
     private final boolean usesArguments;
+
+    /** Whether only the user who has caused a result gets it. A service may share an id between a webhook and a user. */
+    final boolean isPerUser;
+
     private final DurableOperation<List<@Nullable Object>, @Nullable Object> durableOperation;
     private volatile @Nullable String beanName;
 
@@ -58,7 +65,9 @@ public final class DurableMethod {
         DurableOperationBuilder<List<@Nullable Object>, @Nullable Object> builder = journal.<@Nullable Object>define(
                         declaration.name(),
                         Parameter.typesOf(parameters),
-                        usesResult ? resultType(attributes) : Void.class)
+                        usesResult
+                                ? StoredResponses.withViewOf(attributes.method(), resultType(attributes))
+                                : Void.class)
                 .parameters(parameters)
                 .formerNames(declaration.formerNames().toArray(String[]::new))
                 .lockNames(declaration.locks().stream().map(DeclaredLock::name).toArray(String[]::new));
@@ -70,6 +79,10 @@ public final class DurableMethod {
             builder.rollback((values, context) ->
                     rollback.undo(resolveReceiver(), values.toArray(), context, UnaryOperator.identity()));
         }
+        if (rollback != null && !rollback.hasContextParameter()) {
+            builder.declareRollbackWithoutResult();
+        }
+        this.isPerUser = AnnotatedElementUtils.hasAnnotation(attributes.targetClass(), Controller.class);
         this.durableOperation = builder.register();
     }
 
@@ -120,13 +133,14 @@ public final class DurableMethod {
     }
 
     @SuppressWarnings("unchecked") // the result has the method's return type
-    <T extends @Nullable Object> Operation<T> makeDurable(Operation<T> operation, ProxyMethodInvocation call) {
+    <T extends @Nullable Object> Operation<T> makeDurable(
+            Operation<T> operation, ProxyMethodInvocation call, String user) {
         if (beanName == null) {
             lastReceiver = RollbackMethod.Receiver.of(call);
         }
         List<@Nullable Object> arguments = usesArguments
                 ? Arrays.asList(call.getArguments()).subList(0, Signatures.parameterCount(call.getMethod()))
                 : List.of();
-        return (Operation<T>) durableOperation.of(arguments, (Operation<@Nullable Object>) operation);
+        return (Operation<T>) durableOperation.of(arguments, (Operation<@Nullable Object>) operation, user);
     }
 }

@@ -25,8 +25,12 @@ final class OperationCall {
     private volatile @Nullable LockSet locks;
     private volatile @Nullable Lease lease;
 
+    /** A reactive request replaces the user of the thread. */
+    volatile String user;
+
     public OperationCall(OperationMethod method, MethodInvocation invocation) {
         this.method = method;
+        this.user = method.needsUser() ? CurrentUser.ofThread() : "";
         // Clone the invocation, because inner advice may change the arguments and the rollback needs the original ones
         this.invocation = (ProxyMethodInvocation) ((ProxyMethodInvocation) invocation).invocableClone();
     }
@@ -36,7 +40,7 @@ final class OperationCall {
             Operation<@Nullable Object> operation, UnaryOperator<Object> contextDecorator) {
         LockedMethod lock = method.lock();
         locks = lock == null ? null : lock.beginAttempt(invocation);
-        return method.configure(operation, invocation, locks, contextDecorator);
+        return method.configure(operation, invocation, locks, contextDecorator, user);
     }
 
     /** Returns null if this call has nothing to lock. */

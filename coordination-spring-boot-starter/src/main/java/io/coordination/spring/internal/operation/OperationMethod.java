@@ -58,12 +58,14 @@ public record OperationMethod(
      * Applies the settings of the annotations to the operation for this call.
      *
      * @param contextDecorator adds the caller's context to a publisher returned by the rollback
+     * @param user see {@link CurrentUser}
      */
     public <T extends @Nullable Object> Operation<T> configure(
             Operation<T> baseOperation,
             ProxyMethodInvocation call,
             @Nullable LockSet locks,
-            UnaryOperator<Object> contextDecorator) {
+            UnaryOperator<Object> contextDecorator,
+            String user) {
         String idValue = id == null ? null : id.text(call);
         Operation<T> operation =
                 baseOperation.withOptions(defaults -> options.get()).dependsOn(resolveDependencies(idValue, call));
@@ -77,7 +79,7 @@ public record OperationMethod(
             operation = operation.withLocks(locks);
         }
         if (durable != null) {
-            operation = durable.makeDurable(operation, call);
+            operation = durable.makeDurable(operation, call, user);
         }
         if (rollback != null) {
             operation = operation.withRollback(context ->
@@ -103,6 +105,10 @@ public record OperationMethod(
                 result,
                 value,
                 executor);
+    }
+
+    boolean needsUser() {
+        return durable != null && id != null && durable.isPerUser;
     }
 
     /** Whether the operation starts without waiting when it is nested in another operation. */

@@ -74,6 +74,16 @@ public final class SubscriptionOperation {
     }
 
     public void submit(AsyncOperationBody<@Nullable Object> body) {
+        if (!method.needsUser()) {
+            configureAndSubmit(body);
+            return;
+        }
+        CurrentUser.Reactive.ofSubscriber()
+                .doOnNext(user -> call.user = user)
+                .subscribe(null, this::fail, () -> configureAndSubmit(body), Context.of(subscriberContext));
+    }
+
+    private void configureAndSubmit(AsyncOperationBody<@Nullable Object> body) {
         try {
             Operation<@Nullable Object> baseOperation = Operation.ofAsync(method.name(), context -> {
                 call.markStarted(context);

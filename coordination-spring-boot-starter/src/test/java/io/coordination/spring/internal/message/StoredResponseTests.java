@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.coordination.journal.ValueCodec;
 import io.coordination.journal.internal.Parameter;
+import io.coordination.spring.internal.json.StoredResponses;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.work.internal.TypeProblems;
 import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +25,20 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.HandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the types of Spring's web support as results. {@code ProblemDetail} gets its annotations from a mix-in. */
@@ -36,16 +46,39 @@ class StoredResponseTests {
 
     record Placed(long id, Instant at) {}
 
+    interface ForCustomers {}
+
+    interface ForStaff extends ForCustomers {}
+
+    record Account(
+            @JsonView(ForCustomers.class) String name,
+            @JsonView(ForStaff.class) String note) {}
+
+    private static final Type WILDCARD = new ParameterizedTypeReference<ResponseEntity<?>>() {}.getType();
+    private static final ObjectMapper JACKSON_2 =
+            new ObjectMapper().findAndRegisterModules().addMixIn(ProblemDetail.class, ProblemMixIn.class);
+    private static final JsonMapper JACKSON_3 = JsonMapper.builder()
+            .addMixIn(ProblemDetail.class, ProblemMixIn.class)
+            .build();
+
+    /** Writes a body as Spring does. */
+    interface Converter {
+        String write(Object body, @Nullable Class<?> view) throws Exception;
+    }
+
+    static Stream<Arguments> converters() {
+        List<ValueCodec> codecs = codecs().toList();
+        return Stream.of(
+                Arguments.of(codecs.get(0), (Converter)
+                        (body, view) -> JACKSON_2.writerWithView(view).writeValueAsString(body)),
+                Arguments.of(codecs.get(1), (Converter)
+                        (body, view) -> JACKSON_3.writerWithView(view).writeValueAsString(body)));
+    }
+
     static Stream<ValueCodec> codecs() {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-        beans.registerSingleton(
-                "jackson2",
-                new ObjectMapper().findAndRegisterModules().addMixIn(ProblemDetail.class, ProblemMixIn.class));
-        beans.registerSingleton(
-                "jackson3",
-                JsonMapper.builder()
-                        .addMixIn(ProblemDetail.class, ProblemMixIn.class)
-                        .build());
+        beans.registerSingleton("jackson2", JACKSON_2);
+        beans.registerSingleton("jackson3", JACKSON_3);
         return Stream.of(JsonLibrary.JACKSON_2, JsonLibrary.JACKSON_3).map(library -> library.valueCodec(beans));
     }
 
@@ -83,15 +116,22 @@ class StoredResponseTests {
 
     @ParameterizedTest
     @MethodSource("codecs")
-    void responseKeepsStatusHeadersAndBodyButNoCookie(ValueCodec codec) {
+    void responseKeepsStatusHeadersAndBodyButNoCredential(ValueCodec codec) {
         List<Placed> body = List.of(new Placed(1, Instant.EPOCH));
-        Supplier<ResponseEntity.BodyBuilder> created =
-                () -> ResponseEntity.created(URI.create("/orders/1")).header("Link", "first", "second");
+        Supplier<ResponseEntity.BodyBuilder> created = () -> ResponseEntity.created(URI.create("/orders/1"))
+                .header("Link", "first", "second")
+                .header("X-Page-Token", "2");
         Type type = new ParameterizedTypeReference<ResponseEntity<List<Placed>>>() {}.getType();
         Type empty = new ParameterizedTypeReference<ResponseEntity<Void>>() {}.getType();
 
         assertThat(storeAndRead(
-                        codec, created.get().header("set-cookie", "secret").body(body), type))
+                        codec,
+                        created.get()
+                                .header("set-cookie", "secret")
+                                .header("Authorization", "secret")
+                                .header("X-Auth-Token", "secret")
+                                .body(body),
+                        type))
                 .isEqualTo(created.get().body(body));
         assertThat(storeAndRead(codec, ResponseEntity.status(299).build(), empty))
                 .isEqualTo(ResponseEntity.status(299).build());
@@ -101,8 +141,7 @@ class StoredResponseTests {
     @MethodSource("codecs")
     void undeclaredBodyKeepsItsJson(ValueCodec codec) {
         record Price(BigDecimal amount, String name) {}
-        Type wildcard = new ParameterizedTypeReference<ResponseEntity<?>>() {}.getType();
-        for (Type type : List.of(wildcard, ResponseEntity.class)) {
+        for (Type type : List.of(WILDCARD, ResponseEntity.class)) {
             assertThat(storeAndRead(codec, ResponseEntity.ok(new Price(new BigDecimal("1.10"), "é")), type))
                     .isEqualTo(ResponseEntity.ok(Map.of("amount", new BigDecimal("1.10"), "name", "é")));
             for (Object body : List.of("text", new byte[] {1, 2}, ProblemDetail.forStatus(409))) {
@@ -110,6 +149,66 @@ class StoredResponseTests {
             }
             assertThatThrownBy(() -> storeAndRead(codec, ResponseEntity.ok(new ByteArrayResource(new byte[1])), type))
                     .hasMessageContaining("Return a byte array");
+        }
+    }
+
+    private static Object repeat(ValueCodec codec, Object body, Type type) {
+        return Objects.requireNonNull(
+                ((ResponseEntity<?>) storeAndRead(codec, ResponseEntity.ok(body), type)).getBody());
+    }
+
+    @JsonView(ForCustomers.class)
+    public void forCustomers() {}
+
+    @ParameterizedTest
+    @MethodSource("converters")
+    void undeclaredBodyShowsWhatItsViewShows(ValueCodec codec, Converter converter) throws Exception {
+        Account account = new Account("ada", "late payer");
+        Type viewed = StoredResponses.withViewOf(getClass().getMethod("forCustomers"), WILDCARD);
+        for (Object body : List.of(account, List.of(account, account), Map.of("owner", account))) {
+            Object repeated = repeat(codec, body, viewed);
+
+            assertThat(converter.write(repeated, ForCustomers.class))
+                    .isEqualTo(converter.write(body, ForCustomers.class))
+                    .contains("ada")
+                    .doesNotContain("late payer");
+            assertThat(converter.write(repeated, null)).isEqualTo(converter.write(body, null));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("converters")
+    void serviceTakesTheViewFromItsController(ValueCodec codec, Converter converter) throws Exception {
+        MockHttpServletRequest request = new MockHttpServletRequest();
+        request.setAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE, new HandlerMethod(this, "forCustomers"));
+        RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
+        try {
+            assertThat(converter.write(repeat(codec, new Account("ada", "late payer"), WILDCARD), ForCustomers.class))
+                    .isEqualTo("{\"name\":\"ada\"}");
+        } finally {
+            RequestContextHolder.resetRequestAttributes();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("converters")
+    void unexpectedViewFailsIfItCouldHideAField(ValueCodec codec, Converter converter) throws Exception {
+        Object account = repeat(codec, new Account("ada", "late payer"), WILDCARD);
+
+        assertThatThrownBy(() -> converter.write(account, ForCustomers.class))
+                .hasMessageContaining("Declare the class of the body");
+        assertThat(converter.write(repeat(codec, Map.of("id", 1), WILDCARD), ForCustomers.class))
+                .isEqualTo("{\"id\":1}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("converters")
+    void jsonStringDoesNotBecomePlainText(ValueCodec codec, Converter converter) throws Exception {
+        for (Object body : List.of(new UUID(1, 2), DayOfWeek.MONDAY)) {
+            Object repeated = repeat(codec, body, WILDCARD);
+
+            assertThat(repeated).isNotInstanceOf(CharSequence.class);
+            assertThat(converter.write(repeated, null)).isEqualTo(converter.write(body, null));
         }
     }
 }

@@ -2,9 +2,12 @@ package io.coordination.spring.internal.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.journal.DurableOperationException;
+import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.operation.WhenDuplicate;
 import io.coordination.spring.internal.transaction.Entities.Card;
 import io.coordination.spring.internal.transaction.Server;
@@ -15,15 +18,26 @@ import jakarta.persistence.EntityManagerFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.LongToIntFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.ReactiveSecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import reactor.core.publisher.Mono;
 
 /** Tests calls that repeat the id of an operation whose result depends on a transaction. */
 @Tag("integration")
@@ -67,11 +81,27 @@ class RepeatedCallTests {
         }
     }
 
+    @RestController
+    static class Api {
+        private final AtomicInteger charges = new AtomicInteger();
+
+        @AtomicOperation(name = "pay", id = "#p0", durable = true)
+        public int pay(long id) {
+            return charges.incrementAndGet();
+        }
+
+        @AtomicOperation(name = "pay-reactively", id = "#p0", durable = true)
+        public Mono<Integer> payReactively(long id) {
+            return Mono.fromSupplier(charges::incrementAndGet);
+        }
+    }
+
     private static Shop shop;
 
     @BeforeAll
     static void start() {
-        shop = Shop.start(Server.POSTGRESQL.createDatabase(), Access.JPA, List.of(Payments.class, Cards.class));
+        shop = Shop.start(
+                Server.POSTGRESQL.createDatabase(), Access.JPA, List.of(Payments.class, Cards.class, Api.class));
     }
 
     @AfterAll
@@ -114,6 +144,73 @@ class RepeatedCallTests {
                     .isThrownBy(() -> inner.execute(status -> payments.chargeOrJoin(id)))
                     .withMessageContaining("Repeat the call after that transaction has ended");
         });
+    }
+
+    @Test
+    void controllerGivesAResultOnlyToItsUser() {
+        Api api = shop.bean(Api.class);
+        List<BiFunction<String, Long, Integer>> routes = List.of(
+                (user, id) -> asUser(user, () -> api.pay(id)),
+                (user, id) -> asUser(user, () -> api.payReactively(id).block()),
+                (user, id) -> inRequestOf(user, () -> api.pay(id)),
+                (user, id) -> api.payReactively(id)
+                        .contextWrite(ReactiveSecurityContextHolder.withAuthentication(login(user)))
+                        .block());
+        for (BiFunction<String, Long, Integer> pay : routes) {
+            long id = Shop.newId();
+            int receipt = pay.apply("ada", id);
+
+            assertThat(pay.apply("ada", id)).isEqualTo(receipt);
+            assertThatThrownBy(() -> pay.apply("bob", id))
+                    .isInstanceOfSatisfying(
+                            DurableOperationException.class,
+                            refusal -> assertThat(refusal.reason()).isEqualTo(Reason.OTHER_ARGUMENTS));
+        }
+    }
+
+    @Test
+    void resultOfAUserIsRefusedWithoutALogin() {
+        Api api = shop.bean(Api.class);
+        long id = Shop.newId();
+        asUser("ada", () -> api.pay(id));
+
+        assertThatThrownBy(() -> api.pay(id)).hasMessageContaining("another user");
+    }
+
+    @Test
+    void otherResultsAreShared() {
+        Api api = shop.bean(Api.class);
+        Payments payments = shop.bean(Payments.class);
+        long id = Shop.newId();
+
+        assertThat(api.pay(id)).isEqualTo(asUser("ada", () -> api.pay(id)));
+        assertThat(asUser("ada", () -> payments.charge(id))).isEqualTo(payments.charge(id));
+        assertThat(asUser(new Object(), () -> api.pay(-id))).isEqualTo(asUser(new Object(), () -> api.pay(-id)));
+    }
+
+    private static Authentication login(Object principal) {
+        return UsernamePasswordAuthenticationToken.authenticated(principal, null, List.of());
+    }
+
+    private static Integer asUser(Object principal, Supplier<Integer> call) {
+        SecurityContextHolder.getContext().setAuthentication(login(principal));
+        try {
+            return call.get();
+        } finally {
+            SecurityContextHolder.clearContext();
+        }
+    }
+
+    /** The servlet container has authenticated the user. */
+    private static Integer inRequestOf(String user, Supplier<Integer> call) {
+        MockHttpServletRequest request = new MockHttpServletRequest();
+        request.setUserPrincipal(() -> user);
+        RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
+        try {
+            return call.get();
+        } finally {
+            RequestContextHolder.resetRequestAttributes();
+        }
     }
 
     @Test

@@ -26,7 +26,7 @@ abstract class EarlyFaultCases extends Scenario {
             assertThat(rollback.node()).isEqualTo("survivor");
             assertThat(rollback.order()).isEqualTo(order);
             assertThat(rollback.context().id()).isEqualTo("charge:" + order.id());
-            assertThat(rollback.context().body()).isEqualTo(BodyOutcome.FAILED);
+            assertThat(rollback.context().body()).isEqualTo(BodyOutcome.UNKNOWN);
             assertThat(rollback.context().result()).isNull();
         });
         assertThat(countTickets(order)).isZero();

@@ -60,7 +60,7 @@ abstract class PausedOwnerCases extends Scenario {
         pauseAt("owner charges", () -> owner.shop.pay(other));
 
         StuckOperation blocked = awaitStuck(stuck -> true);
-        cluster.pollUntil(() -> cluster.countOpenRows() == 1);
+        cluster.pollUntil(() -> cluster.count("coordination_operation where state = 'OPEN'") == 1);
         assertThat(blocked.problem()).contains("still open");
         assertThat(rollbacks(other)).hasSize(1);
         owner.resume();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.journal.DurableOperationException;
+import io.coordination.operation.BodyOutcome;
 import io.coordination.operation.OperationTimeoutException;
 import io.coordination.spring.internal.operation.recovery.Script.Gate;
 import io.coordination.spring.internal.operation.recovery.Script.RollbackCall;
@@ -103,6 +104,30 @@ abstract class VerdictCases extends Scenario {
                 .extracting(rollback -> rollback.context().result())
                 .containsExactly(receipt);
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
+    }
+
+    @OnEachDatabase
+    void crashBeforeCallersCommitIsRolledBackWithResult(Database database) {
+        useDatabase(database);
+        pauseAt(
+                "owner goes on",
+                () -> owner.newTransactionTemplate().execute(status -> {
+                    owner.shop.reserve(order);
+                    script.reach("owner goes on");
+                    return true;
+                }));
+
+        owner.kill();
+
+        cluster.pollUntil(() -> {
+            cluster.expireBackoffs();
+            return cluster.countOpenRows() == 0;
+        });
+        assertThat(rollbacks(order)).singleElement().satisfies(rollback -> {
+            assertThat(rollback.node()).isEqualTo("survivor");
+            assertThat(rollback.context().body()).isEqualTo(BodyOutcome.SUCCEEDED);
+            assertThat(rollback.context().result()).isEqualTo("reserved");
+        });
     }
 
     @OnEachDatabase
