@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The lease of an operation, which is acquired before its body and held through its rollback. */
 final class CallLease {
 
-    private final Operation<?> operation;
+    final Operation<?> operation;
     private final OperationOptions options;
     private final LockSet lockSet;
     private final @Nullable DistributedLockManager manager;

@@ -3,6 +3,7 @@ package io.coordination.operation;
 import io.coordination.Transactions;
 import io.coordination.lock.Lease;
 import io.coordination.lock.internal.FenceableLease;
+import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.operation.internal.OperationTransactions;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -117,7 +118,7 @@ final class CallingThreadRegistry {
      * target, or null if there is none.
      */
     @Nullable
-    OperationCall<?> findLender(OperationCall<?> target) {
+    OperationCall<?> findLender(OperationCall<?> target, Milestone milestone) {
         OperationCall<?> enclosing = current.get();
         TransactionalCaller caller = findCaller();
         if (enclosing != null || caller == null) {
@@ -126,12 +127,12 @@ final class CallingThreadRegistry {
         recordWait(target);
         // The target may need a key that this thread holds until its transaction completes
         return stepLock.runLocked(() -> {
-            if (target.caller == caller && target.requireRun().awaitsTransaction()) {
+            if (target.caller == caller && target.awaitsTransaction && !target.hasReached(milestone)) {
                 throw new OperationDeadlockException(List.of(target.id, target.id));
             }
             OperationTask holder =
                     target.key == null ? null : stepLock.lifecycle.scheduler.registry.queue.holder(target.key);
-            return holder != null && holder.caller == caller ? (OperationCall<?>) holder : null;
+            return holder != null && holder != target && holder.caller == caller ? (OperationCall<?>) holder : null;
         });
     }
 

@@ -9,6 +9,7 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -356,22 +357,24 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     }
 
     /**
-     * Returns the leases to release when the operation is done. A lease that a later rollback may still need is
-     * transferred to the saga. Must be called under the executor's lock.
+     * Returns the leases to release when the operation is done, except those that its saga keeps for a later rollback.
+     * The journal lists the lock of a failed step until the outermost operation ends, and a new holder would undo that
+     * operation. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
-        List<CallLease> toRelease = retainedLeases;
-        retainedLeases = List.of();
-        hasReleasedLeases = true;
-        if (requireRun().hasSucceeded() && saga instanceof OperationCall<?> keeper && !keeper.hasReleasedLeases) {
-            toRelease.forEach(keeper::retain);
-            toRelease = List.of();
-            if (lease != null && operation.rollback() != null) {
-                keeper.retain(lease);
-                return toRelease;
+        List<CallLease> toRelease = new ArrayList<>();
+        for (CallLease held : lease == null ? retainedLeases : addTo(retainedLeases, lease)) {
+            boolean isNeeded = held.operation.interceptor() != null
+                    || held.operation.rollback() != null && requireRun().hasSucceeded();
+            if (isNeeded && saga instanceof OperationCall<?> keeper && !keeper.hasReleasedLeases) {
+                keeper.retainedLeases = addTo(keeper.retainedLeases, held);
+            } else {
+                toRelease.add(held);
             }
         }
-        return lease == null ? toRelease : addTo(toRelease, lease);
+        retainedLeases = List.of();
+        hasReleasedLeases = true;
+        return toRelease;
     }
 
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */
@@ -382,9 +385,5 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
             current = (OperationCall<?>) current.outer;
         }
         return current == null ? null : current.lease;
-    }
-
-    private void retain(CallLease retained) {
-        retainedLeases = addTo(retainedLeases, retained);
     }
 }

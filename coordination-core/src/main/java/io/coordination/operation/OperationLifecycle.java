@@ -66,7 +66,7 @@ final class OperationLifecycle {
         outer.nested = OperationTask.addTo(outer.nested, task);
         outer.addWait(new Wait.OnOperation(task));
         task.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
-        task.saga = task.isForRollback || outer.saga == null && outerRun.commit.hasEnded() ? null : outer;
+        task.saga = task.isForRollback || outer.saga == null && outerRun.hasEnded() ? null : outer;
         begin(task, task.saga == null ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
         return new Admission.Accepted();
     }
@@ -160,7 +160,7 @@ final class OperationLifecycle {
     void onCallerRolledBack(OperationTask task, Moment now, LifecycleEffects effects) {
         boolean hadSucceeded = task.requireRun().hasSucceeded();
         invalidate(task, "the transaction in which it was called was rolled back", now, effects);
-        if (hadSucceeded && task.awaitsTransaction && task.outer == null) {
+        if (hadSucceeded && task.awaitsTransaction && scheduler.registry.find(task.id) == null) {
             Completion failure = new Completion(OperationOutcome.FAILED, null, now.nanos());
             task.withAdopted().forEach(undone -> scheduler.registry.retainOutcome(undone, failure));
         }

@@ -4,6 +4,7 @@ import io.coordination.operation.AttemptOutcome.Kind;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.operation.RollbackStack.Compensation;
+import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,6 +215,11 @@ final class OperationRun {
     /** Whether the operation succeeded and the success has not been invalidated. */
     boolean hasSucceeded() {
         return outcome == OperationOutcome.SUCCEEDED && lateFailure == null;
+    }
+
+    /** Whether the success is final, so that the operation has no further steps. */
+    boolean hasEnded() {
+        return commit.isRecorded || !isInTransaction && commit.state == Commit.COMMITTED && commit.isSucceeding();
     }
 
     /** Whether the operation has failed, or must be rolled back although its caller has got a result. */

@@ -42,11 +42,6 @@ final class OwnCommit {
         return method != null && method.failure() == null;
     }
 
-    /** Whether the success is final, so that the operation has no further steps. */
-    boolean hasEnded() {
-        return isRecorded || (state == Commit.COMMITTED && isSucceeding());
-    }
-
     /** Decides how the attempt has ended. A failure after the commit, such as a lost lease, does not undo it. */
     AttemptOutcome decide(BodyOutcome body, Result result, Supplier<Throwable> rollbackCause) {
         Throwable failure = result.failure();

@@ -18,7 +18,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
      * wait times out.
      */
     boolean await(OperationCall<?> target, Milestone milestone, long nanos) throws InterruptedException {
-        OperationCall<?> lender = threads.findLender(target);
+        OperationCall<?> lender = threads.findLender(target, milestone);
         if (lender == null) {
             return true;
         }

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class WaitGraph {
     }
 
     WaitResolution search(Wait wait) {
-        visit(findAwaitedOperation(wait), blocked);
+        follow(wait, blocked);
         OperationTask borrower = null;
         while (!pending.isEmpty()) {
             OperationTask task = pending.pop();
@@ -39,14 +40,16 @@ final class WaitGraph {
                 case QUEUED -> {
                     OperationTask holder = findKeyHolder(task);
                     if (holder != null) {
-                        visit(holder, task);
+                        visitKeyHolder(holder, task);
                     } else if (borrower == null) {
                         borrower = task;
                     }
                 }
                 case STARTED -> {
-                    task.waits.forEach(next -> visit(findAwaitedOperation(next), task));
-                    visit(task.caller == null ? null : task.caller.awaitedOperation, task);
+                    task.waits.forEach(next -> follow(next, task));
+                    if (task.awaitsTransaction) {
+                        visitTransaction(task);
+                    }
                 }
                 case FINISHED -> {}
             }
@@ -64,10 +67,22 @@ final class WaitGraph {
         return sibling != null && !queued.boundToThread && sibling.isAwaitingTransactionOf(blocked) ? null : sibling;
     }
 
-    private @Nullable OperationTask findAwaitedOperation(Wait wait) {
-        return wait instanceof Wait.OnOperation onOperation
-                ? onOperation.task()
-                : queue.holder(((Wait.OnKey) wait).key());
+    private void follow(Wait wait, OperationTask waiter) {
+        if (wait instanceof Wait.OnOperation onOperation) {
+            visit(onOperation.task(), waiter);
+        } else if (wait instanceof Wait.OnKey onKey && queue.holder(onKey.key()) != null) {
+            visitKeyHolder(Objects.requireNonNull(queue.holder(onKey.key())), waiter);
+        }
+    }
+
+    /** A running operation has its result before its caller's transaction ends, but frees its key only afterwards. */
+    private void visitKeyHolder(OperationTask holder, OperationTask waiter) {
+        visit(holder, waiter);
+        visitTransaction(holder);
+    }
+
+    private void visitTransaction(OperationTask task) {
+        visit(task.caller == null ? null : task.caller.awaitedOperation, task);
     }
 
     private void visit(@Nullable OperationTask target, OperationTask predecessor) {

@@ -56,7 +56,11 @@ public final class SpringTransactions implements OperationSurroundings, Transact
                     ? null
                     : TransactionOutcome.addListenerFirst(
                             transaction,
-                            onSavepointRollback,
+                            status -> {
+                                if (status == Status.ROLLED_BACK) {
+                                    onSavepointRollback.run();
+                                }
+                            },
                             operation.hasRollbackInMemory()
                                     ? warnIfUnknown(transaction, onCompletion)
                                     : status -> onCompletion.accept(status != Status.ROLLED_BACK));
@@ -104,7 +108,7 @@ public final class SpringTransactions implements OperationSurroundings, Transact
         return transaction == null
                 ? null
                 : TransactionOutcome.addListenerFirst(
-                        transaction, () -> {}, warnIfUnknown(transaction, completionCallback));
+                        transaction, status -> {}, warnIfUnknown(transaction, completionCallback));
     }
 
     private static Consumer<Status> warnIfUnknown(ThreadTransaction transaction, Consumer<Boolean> onCompletion) {

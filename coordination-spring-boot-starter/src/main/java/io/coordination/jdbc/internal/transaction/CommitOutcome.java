@@ -53,6 +53,10 @@ final class CommitOutcome {
         }
     }
 
+    void markCommittedIfSent() {
+        state = state == State.SENT ? State.COMMITTED : state;
+    }
+
     void markCommitted() {
         state = State.COMMITTED;
     }

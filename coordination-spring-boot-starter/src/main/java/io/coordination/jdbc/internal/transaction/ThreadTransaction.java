@@ -513,6 +513,16 @@ public final class ThreadTransaction {
         @Override
         public void afterCompletion(int completionStatus) {
             isEndConfirmed |= completionStatus != STATUS_UNKNOWN;
+            // After a callback has marked the transaction for rollback, a JDBC manager commits it, and reports a
+            // rollback
+            if (completionStatus == STATUS_ROLLED_BACK
+                    && status != null
+                    && status.isGlobalRollbackOnly()
+                    && hibernate == null
+                    && tracker != null
+                    && tracker.isLastBeforeCommit(ThreadTransaction.this)) {
+                commit.markCommittedIfSent();
+            }
             markEnded();
             forgetIfUntracked();
         }

@@ -28,32 +28,32 @@ public final class TransactionOutcome {
     }
 
     private final ThreadTransaction transaction;
-    private final Runnable onSavepointRollback;
+    private final Consumer<Status> earlyListener;
 
     private volatile @Nullable Consumer<Status> completionListener;
     private volatile boolean isRolledBackToSavepoint;
     private volatile boolean isCommitted;
 
     private TransactionOutcome(
-            ThreadTransaction transaction, Runnable onSavepointRollback, @Nullable Consumer<Status> listener) {
+            ThreadTransaction transaction, Consumer<Status> earlyListener, @Nullable Consumer<Status> listener) {
         this.transaction = transaction;
-        this.onSavepointRollback = onSavepointRollback;
+        this.earlyListener = earlyListener;
         this.completionListener = listener;
     }
 
     /** Adds a listener that runs after the existing ones. Returns a callback that removes it. */
     public static Runnable addListener(ThreadTransaction transaction, Consumer<Status> listener) {
-        return new TransactionOutcome(transaction, () -> {}, listener).listen(OutcomeGroup.Order.LAST);
+        return new TransactionOutcome(transaction, status -> {}, listener).listen(OutcomeGroup.Order.LAST);
     }
 
     /**
      * Adds a listener that runs before the existing ones. Returns a callback that removes it.
      *
-     * @param onSavepointRollback runs as soon as a rollback to a savepoint has decided the outcome
+     * @param earlyListener is told at once of a commit, and of a rollback to a savepoint
      */
     public static Runnable addListenerFirst(
-            ThreadTransaction transaction, Runnable onSavepointRollback, Consumer<Status> listener) {
-        return new TransactionOutcome(transaction, onSavepointRollback, listener).listen(OutcomeGroup.Order.FIRST);
+            ThreadTransaction transaction, Consumer<Status> earlyListener, Consumer<Status> listener) {
+        return new TransactionOutcome(transaction, earlyListener, listener).listen(OutcomeGroup.Order.FIRST);
     }
 
     private Runnable listen(OutcomeGroup.Order order) {
@@ -64,7 +64,7 @@ public final class TransactionOutcome {
 
     /** Tracks the outcome without a listener, and without {@linkplain ThreadTransaction#watch() watching}. */
     public static TransactionOutcome track(ThreadTransaction transaction) {
-        TransactionOutcome outcome = new TransactionOutcome(transaction, () -> {}, null);
+        TransactionOutcome outcome = new TransactionOutcome(transaction, status -> {}, null);
         OutcomeGroup.of(transaction, OutcomeGroup.Order.LAST).add(outcome);
         return outcome;
     }
@@ -76,6 +76,12 @@ public final class TransactionOutcome {
 
     public boolean isRolledBackToSavepoint() {
         return isRolledBackToSavepoint;
+    }
+
+    private void tellEarly(Status status) {
+        if (completionListener != null) {
+            earlyListener.accept(status);
+        }
     }
 
     private void onCompletion(int reportedStatus) {
@@ -218,9 +224,7 @@ public final class TransactionOutcome {
             List<TransactionOutcome> undone = intact.subList(kept, intact.size());
             for (TransactionOutcome outcome : undone) {
                 outcome.isRolledBackToSavepoint = true;
-                if (outcome.completionListener != null) {
-                    outcome.onSavepointRollback.run();
-                }
+                outcome.tellEarly(Status.ROLLED_BACK);
             }
             undone.clear();
         }
@@ -228,6 +232,7 @@ public final class TransactionOutcome {
         @Override
         public void afterCommit() {
             outcomes.forEach(outcome -> outcome.isCommitted = true);
+            intact.forEach(outcome -> outcome.tellEarly(Status.COMMITTED));
         }
 
         @Override

@@ -70,11 +70,10 @@ public record OwnTransaction(CommittingCall call, ThreadTransaction transaction,
             // The stage outlives the transaction, and may still time out
             rollBackUnless(() -> !call.context().isCancelled());
         }
-        if (status.hasSavepoint()) {
-            TransactionOutcome.addListenerFirst(
-                    transaction, () -> call.onCommitEnded(Commit.ROLLED_BACK), outcome -> {});
-        } else if (status.isNewTransaction()) {
+        if (status.isNewTransaction() || status.hasSavepoint()) {
             reportEnd();
+        }
+        if (status.isNewTransaction()) {
             if (call.interceptor() != null && call.operation().id() != null && !call.isAsync()) {
                 transaction.flushIfEntitiesIn(result);
             }
@@ -108,16 +107,18 @@ public record OwnTransaction(CommittingCall call, ThreadTransaction transaction,
         if (call.operation().hasRollback()) {
             transaction.watchEvenIfReadOnly();
         }
-        TransactionOutcome.addListenerFirst(transaction, () -> {}, outcome -> {
-            if (outcome != Status.UNKNOWN) {
-                call.onCommitEnded(outcome == Status.COMMITTED ? Commit.COMMITTED : Commit.ROLLED_BACK);
-            } else if (hasNoJournal()) {
-                call.onCommitEnded(Commit.UNKNOWN);
-                log.warn(
-                        "The database has not answered the commit of the operation {}, which may have happened. The operation fails, but is neither undone nor retried. Make it durable to have the outcome looked up.",
-                        call.id());
-            }
-        });
+        TransactionOutcome.addListenerFirst(transaction, this::onEnd, this::onEnd);
+    }
+
+    private void onEnd(Status outcome) {
+        if (outcome != Status.UNKNOWN) {
+            call.onCommitEnded(outcome == Status.COMMITTED ? Commit.COMMITTED : Commit.ROLLED_BACK);
+        } else if (hasNoJournal()) {
+            call.onCommitEnded(Commit.UNKNOWN);
+            log.warn(
+                    "The database has not answered the commit of the operation {}, which may have happened. The operation fails, but is neither undone nor retried. Make it durable to have the outcome looked up.",
+                    call.id());
+        }
     }
 
     /** Whether only the answer to the commit decides the outcome. A durable operation can read it from its journal. */
