@@ -40,7 +40,7 @@ abstract class FileCycleRules {
             "FeatureRuntime Lifecycles",
             // The state of one operation, lock claim or lease handle
             "OperationRun OperationTask RollbackStack Step TransactionalCaller Wait",
-            "CallView OperationCall UntrackedWaitDetector",
+            "CallView OperationCall",
             "Claim PendingReplies",
             "LeaseHandle ThreadFrames");
 

@@ -69,7 +69,7 @@ final class AttemptCloser {
         try {
             closeAction.run();
         } catch (RuntimeException | Error failure) {
-            log.debug("Closing the operation {} failed and will be retried", attempt.operationId(), failure);
+            log.debug("Closing the operation {} failed and will be retried", attempt.operationId, failure);
             pendingRetries.add(closeAction);
             retryTask.requestAfter(BATCH_DELAY);
         }
@@ -86,7 +86,7 @@ final class AttemptCloser {
                 log.warn(
                         "The operation {} will be rolled back although its caller's transaction was"
                                 + " committed, because an instance had already taken it over for recovery.",
-                        attempt.operationId());
+                        attempt.operationId);
             }
         }
         if (attempt.queryState(Attempt::needsReadBeforeClose)) {
@@ -104,7 +104,7 @@ final class AttemptCloser {
             return;
         }
         if (closeAction instanceof Attempt.CloseAction.Release release) {
-            owner.release(attempt.rootId(), release.aborts(), attempt.problem());
+            owner.release(attempt.rootId(), release.aborts(), attempt.problem);
         }
         owner.deactivate(attempt.id);
         if (closeAction instanceof Attempt.CloseAction.RepeatRollbacks repeat

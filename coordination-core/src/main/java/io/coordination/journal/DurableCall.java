@@ -140,8 +140,8 @@ final class DurableCall implements JournaledInterceptor {
     }
 
     private boolean hasSucceeded() {
-        for (InterceptedCall current = call; current != null && current.outer() != null; current = current.outer()) {
-            if (!current.hasSucceeded()) {
+        for (InterceptedCall step = call; step != null && step.outer() != null; step = step.outer()) {
+            if (!step.hasSucceeded()) {
                 return false;
             }
         }
@@ -169,20 +169,15 @@ final class DurableCall implements JournaledInterceptor {
 
     @Override
     public Result resolveCommit(Result result) {
-        if (!isRoot) {
-            return result;
+        Result resolved = isRoot ? outermostInterceptor.resolveCommit(result) : result;
+        if (!isRoot || resolved.failure() != null || call.commitState() != Commit.ROLLED_BACK) {
+            return resolved;
         }
-        outermostInterceptor.resolveCommit(result);
         // A repeated call could not get this result
-        return result.failure() == null && call.commitState() == Commit.ROLLED_BACK
-                ? new Result(
-                        result.value(),
-                        new DurableOperationException(
-                                DurableOperationException.Reason.ABORTED,
-                                "The operation " + call.id() + " is undone because its transaction was rolled back."
-                                        + " Throw an exception to report the reason to the caller.",
-                                null))
-                : result;
+        String message = "The operation " + call.id() + " is undone because its transaction was rolled back."
+                + " Throw an exception to report the reason to the caller.";
+        return new Result(
+                result.value(), new DurableOperationException(DurableOperationException.Reason.ABORTED, message, null));
     }
 
     @Override
@@ -353,7 +348,7 @@ final class DurableCall implements JournaledInterceptor {
                 return context;
             });
         } catch (Exception | Error failure) {
-            attempt().onRollbackFailed(definition.name(), failure);
+            attempt().problem = RollbackRunner.describeFailure(definition.name(), failure);
             throw failure;
         } finally {
             watchdog.close();

@@ -39,7 +39,7 @@ record LateStepRecorder(JournalContext context, Owner owner) {
             owner.release(rootId, aborts, "");
             log.info(
                     "The operation {} kept running after it was taken over, and will be undone again.",
-                    lateAttempt.operationId());
+                    lateAttempt.operationId);
             return true;
         } finally {
             owner.deactivate(attemptId);

@@ -5,14 +5,13 @@ import io.coordination.operation.internal.CommittingCall;
 import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.Mutex;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Writes the verdict (the record that decides whether the attempt has succeeded) when the outermost operation ends.
@@ -20,7 +19,6 @@ import org.slf4j.Logger;
  */
 final class OutermostInterceptor implements JournaledInterceptor {
 
-    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private final CommittingCall call;
@@ -31,8 +29,6 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     /** The transaction begun by the body, if it contains the verdict. */
     private Journal.@Nullable Transaction ownTransaction;
-
-    private @Nullable RuntimeException lookupFailure;
 
     /** The verdict to write after the commit of a transaction that cannot contain it. */
     private @Nullable End deferredSuccess;
@@ -109,7 +105,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     /** The verdict in the journal tells how the commit has ended, regardless of what the commit returned or threw. */
     private void lookUpCommit() {
-        if (ownTransaction == null || !ownTransaction.isCompleting()) {
+        if (ownTransaction == null || !ownTransaction.isCompleting() || ownTransaction.isOpenOnCallingThread()) {
             return;
         }
         attempt.resolveVerdict();
@@ -128,39 +124,34 @@ final class OutermostInterceptor implements JournaledInterceptor {
     public Result resolveCommit(Result result) {
         try {
             lookUpCommit();
-        } catch (RuntimeException failure) {
-            lookupFailure = failure;
+            return result;
+        } catch (RuntimeException unresolved) {
+            // Spring's word does not count against the journal
+            call.onCommitEnded(Commit.RUNNING);
+            Throwable cause = Objects.requireNonNullElse(result.failure(), unresolved);
+            return new Result(
+                    result.value(),
+                    cause instanceof DurableOperationException ? cause : attempt.notCommittedError(cause));
         }
-        return result;
     }
 
     @Override
     public Result afterBody(Result result) {
-        RuntimeException unresolved = lookupFailure;
-        lookupFailure = null;
-        if (unresolved != null) {
-            return result.failure() instanceof DurableOperationException
-                    ? result
-                    : new Result(
-                            null, attempt.notCommittedError(Objects.requireNonNullElse(result.failure(), unresolved)));
-        }
         try {
             return ownTransaction == null && attempt.queryState(Attempt::hasBegun) ? recordSuccess(result) : result;
         } catch (RuntimeException | Error failure) {
-            return new Result(null, failure);
+            return new Result(result.value(), failure);
         }
     }
 
     private Result recordSuccess(Result result) {
+        Map<String, AttemptInTransaction> waiting = components.owner().attemptsInTransactions;
         Journal.Transaction enclosingTransaction =
                 call.isAsync() ? null : components.journal().transaction();
         if (enclosingTransaction != null) {
             // Check again before the commit, because the caller may catch the exception thrown here
             enclosingTransaction.beforeCommit(attempt::ensureNotAborted);
-            components
-                    .owner()
-                    .attemptsInTransactions
-                    .put(attempt.id, new AttemptInTransaction(enclosingTransaction, null));
+            waiting.put(attempt.id, new AttemptInTransaction(enclosingTransaction, null));
         }
         if (result.failure() != null || call.context().isCancelled()) {
             return result;
@@ -177,11 +168,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
         } else {
             recordSuccessWithoutTransaction(success);
         }
-        components
-                .owner()
-                .attemptsInTransactions
-                .computeIfPresent(
-                        attempt.id, (id, waiting) -> new AttemptInTransaction(waiting.transaction(), success));
+        waiting.computeIfPresent(attempt.id, (id, known) -> new AttemptInTransaction(known.transaction(), success));
         return result;
     }
 
@@ -223,9 +210,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     public void onEnded() {
         components.owner().attemptsInTransactions.remove(attempt.id);
         try {
-            components
-                    .attemptCloser()
-                    .close(attempt, deferredSuccess != null && call.hasSucceeded() ? deferredSuccess : null);
+            components.attemptCloser().close(attempt, call.hasSucceeded() ? deferredSuccess : null);
         } finally {
             attempt.locks.release();
         }

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -243,10 +243,11 @@ final class Recovery {
         if (outcome.isPresent()) {
             return outcome.get() instanceof Takeover.Closed;
         }
+        // Another thread has neither the transaction nor the user of the caller
+        var rollback = new FutureTask<>(() -> callWithinOperation(caller, () -> takeover.undoOrphan(attempt)));
+        context.workers().execute(rollback);
         try {
-            return runOnWorker(caller, () -> takeover.undoOrphan(attempt))
-                            .get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    instanceof Takeover.Closed;
+            return rollback.get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS) instanceof Takeover.Closed;
         } catch (ExecutionException | TimeoutException failure) {
             log.debug(
                     "The operation {} was not recovered",
@@ -254,19 +255,6 @@ final class Recovery {
                     failure);
             return false;
         }
-    }
-
-    /** Runs rollbacks on another thread, which has neither the transaction nor the user of the caller. */
-    private <T extends @Nullable Object> CompletableFuture<T> runOnWorker(OperationContext caller, Callable<T> work) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        context.workers().execute(() -> {
-            try {
-                result.complete(callWithinOperation(caller, work));
-            } catch (Exception | Error failure) {
-                result.completeExceptionally(failure);
-            }
-        });
-        return result;
     }
 
     /**

@@ -28,11 +28,11 @@ final class RunningAttempt {
     private static final Duration MAX_TRANSACTION_PAUSE = Duration.ofHours(12);
 
     final String id;
+    final String operationId;
 
     private final Journal journal;
     private final Owner owner;
     private final boolean retainsAbortsLongEnough;
-    private final String operationId;
     private final Attempt state;
     private final AtomicInteger positionCounter = new AtomicInteger();
     private final Map<String, BooleanSupplier> nestedOutcomes = new ConcurrentHashMap<>();
@@ -47,7 +47,8 @@ final class RunningAttempt {
     /** Whether the verdict was inserted successfully. The caller may commit even though the insert has failed. */
     private volatile boolean isVerdictInserted;
 
-    private volatile String problem = "";
+    /** Empty unless a rollback has failed in this process. */
+    volatile String problem = "";
 
     /** Whether a step was left to recovery. So are all earlier steps, because rollbacks must run in reverse order. */
     volatile boolean isLeftToRecovery;
@@ -264,19 +265,6 @@ final class RunningAttempt {
                 skippedRollbacks.put(step, true);
             }
         });
-    }
-
-    void onRollbackFailed(String name, Throwable failure) {
-        problem = RollbackRunner.describeFailure(name, failure);
-    }
-
-    /** Returns the rollback problem, which is empty unless a rollback has failed in this process. */
-    String problem() {
-        return problem;
-    }
-
-    String operationId() {
-        return operationId;
     }
 
     <T> T queryState(Function<Attempt, T> query) {

@@ -46,13 +46,13 @@ final class CallLease {
     }
 
     /** Acquires the lease for the body, unless an earlier attempt already did. */
-    Lease acquireForBody(Consumer<Throwable> onLost) throws InterruptedException {
+    Lease acquireForBody(Consumer<Throwable> onLost, Consumer<Lease> onAcquired) throws InterruptedException {
         Lease current = heldLease;
         if (current != null) {
             current.ensureHeld();
             return current;
         }
-        Lease acquired = acquire(lockSet);
+        Lease acquired = acquire(lockSet, onAcquired);
         acquired.onLost(loss -> onLost.accept(Objects.requireNonNull(Leases.addLoss(acquired, null))));
         return acquired;
     }
@@ -62,7 +62,7 @@ final class CallLease {
      *
      * @param maxWait the maximum wait for a new lease; null for the rollback timeout
      */
-    Lease acquireForRollback(@Nullable Duration maxWait) throws InterruptedException {
+    Lease acquireForRollback(@Nullable Duration maxWait, Consumer<Lease> onAcquired) throws InterruptedException {
         Lease current = heldLease;
         if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
             return current;
@@ -73,7 +73,7 @@ final class CallLease {
             heldLease = null;
         }
         Duration limit = maxWait == null ? options.rollbackTimeout() : maxWait;
-        return acquire(lockSet.withOptions(lockOptions -> limitWait(lockOptions, limit)));
+        return acquire(lockSet.withOptions(lockOptions -> limitWait(lockOptions, limit)), onAcquired);
     }
 
     private static LockOptions limitWait(LockOptions lockOptions, Duration maxWait) {
@@ -83,13 +83,14 @@ final class CallLease {
                 : lockOptions.withWaitAtMost(maxWait);
     }
 
-    private Lease acquire(LockSet locks) throws InterruptedException {
+    private Lease acquire(LockSet locks, Consumer<Lease> onAcquired) throws InterruptedException {
         if (manager == null) {
             throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lockSet
                     + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
         Lease acquired = LockSets.acquire(manager, locks);
         heldLease = acquired;
+        onAcquired.accept(acquired);
         return acquired;
     }
 }

@@ -3,6 +3,7 @@ package io.coordination.operation;
 import io.coordination.lock.Lease;
 import io.coordination.lock.internal.Leases;
 import io.coordination.operation.OperationInterceptor.Result;
+import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
@@ -220,16 +221,12 @@ final class CallRunner {
                     ? BodyOutcome.NOT_STARTED
                     : thrown == null ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED;
             Result result = new Result(value, thrown);
-            AttemptOutcome decided = decide(body, interceptor == null ? result : interceptor.resolveCommit(result));
-            AttemptOutcome outcome = interceptor == null
-                    ? decided
-                    : decided.withFailure(interceptor
-                            .afterBody(new Result(decided.value(), decided.failure()))
-                            .failure());
+            Outcome decided = decide(body, interceptor == null ? result : interceptor.resolveCommit(result));
+            Outcome outcome = interceptor == null ? decided : decided.after(interceptor.afterBody(decided.result()));
             if (bodyStarted) {
                 call.needsNoRollback = (attempt == 1 || call.needsNoRollback)
                         && call.operation.needsNoRollbackAfter(thrown)
-                        && outcome.failure() == thrown
+                        && outcome.result().failure() == thrown
                         && !call.isCancelled();
             }
             // A caller in a transaction gets the failure long before the operation ends
@@ -240,18 +237,15 @@ final class CallRunner {
                     report((now, effects) -> lifecycle.onBodyExited(call, attempt, outcome, now, effects)));
         }
 
-        private AttemptOutcome decide(BodyOutcome body, Result result) {
-            AttemptOutcome outcome = stepLock.runLocked(() -> call.requireRun()
-                    .commit
-                    .decide(
-                            body,
-                            result,
-                            () -> new OperationCancelledException(call, "its transaction was rolled back")));
+        private Outcome decide(BodyOutcome body, Result result) {
+            OwnCommit commit = call.requireRun().commit;
+            Supplier<Throwable> cause = () -> new OperationCancelledException(call, "its transaction was rolled back");
+            Outcome outcome = stepLock.runLocked(() -> commit.decide(body, result, cause));
             Throwable failure = result.failure();
-            if (failure != null && outcome.failure() == null) {
+            if (failure != null && outcome.result().failure() == null) {
                 log.warn("{} has succeeded, because its transaction was committed before this failure", call, failure);
             } else if (failure != null
-                    && stepLock.runLocked(() -> call.requireRun().commit.state) == Commit.COMMITTED
+                    && stepLock.runLocked(() -> commit.state) == Commit.COMMITTED
                     && call.operation.rollback() != null
                     && !call.operation.needsNoRollbackAfter(failure)
                     && committedFailures.once(call.name())) {
@@ -331,27 +325,29 @@ final class CallRunner {
          * execution slot is released immediately.
          */
         private @Nullable Step report(StepLock.Action<Step> event) {
-            boolean hasLeases = call.hasLeases();
-            boolean endsImmediately = !hasLeases && call.interceptor == null;
             StepEffects effects = new StepEffects(stepLock.targets, false);
             Step nextStep = stepLock.runStep(
                     (now, stepEffects) -> {
                         Step next = event.run(now, stepEffects);
-                        if (next instanceof Step.Done && endsImmediately) {
+                        if (endsAtOnce(next)) {
                             lifecycle.end(call, now, stepEffects);
                         }
                         return next;
                     },
                     effects);
-            if (nextStep instanceof Step.Done && endsImmediately) {
+            if (endsAtOnce(nextStep)) {
                 return finish(effects);
             }
             effects.run();
-            if (hasLeases && nextStep instanceof Step.Nothing && stepLock.runLocked(() -> call.report != null)) {
+            if (nextStep instanceof Step.Nothing && stepLock.runLocked(() -> call.hasLeases() && call.report != null)) {
                 // The executor was closed. The lease is released when the body ends, not before.
                 releaseLeases();
             }
             return nextStep;
+        }
+
+        private boolean endsAtOnce(Step next) {
+            return next instanceof Step.Done && !call.hasLeases() && call.interceptor == null;
         }
 
         private @Nullable Step completeOperation() {

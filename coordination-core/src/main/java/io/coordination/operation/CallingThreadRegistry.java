@@ -64,7 +64,7 @@ final class CallingThreadRegistry {
             call.unregisterTransaction = unregister;
             call.caller = caller;
             if (unregister != null) {
-                call.requireRun().joinTransaction(call.lease != null);
+                call.requireRun().joinTransaction();
             }
             caller.enter(call);
             String key = call.operation.key();
@@ -76,10 +76,10 @@ final class CallingThreadRegistry {
         });
     }
 
-    /** Unregisters a finished operation, which no longer needs to be notified when its transaction completes. */
+    /** Unregisters a finished operation, unless others may depend on it and so must learn of a rollback. */
     void unregisterFromTransaction(OperationCall<?> call) {
         Runnable unregister = call.caller == null ? null : leaveTransaction(call);
-        if (unregister != null) {
+        if (unregister != null && call.operation.id() == null) {
             unregister.run();
         }
     }
@@ -158,11 +158,10 @@ final class CallingThreadRegistry {
 
     /** Lets the rest of the call's saga or transaction enter the lease. */
     void shareLease(OperationTask call, Lease lease) {
-        for (Lease handle : lease.byResource().values()) {
-            if (handle instanceof FenceableLease known) {
-                known.share(isBlocking -> stepLock.runLocked(() -> isKeptForCallingThread(call, isBlocking)));
-            }
-        }
+        FenceableLease.forEach(
+                lease,
+                handle ->
+                        handle.share(isBlocking -> stepLock.runLocked(() -> isKeptForCallingThread(call, isBlocking))));
     }
 
     /** A request that does not block can wait for the end of the saga, unless the saga itself is reactive. */

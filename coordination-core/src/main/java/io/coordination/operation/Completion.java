@@ -8,8 +8,4 @@ record Completion(OperationOutcome outcome, @Nullable Throwable failure, long en
     boolean isSuccess() {
         return outcome == OperationOutcome.SUCCEEDED;
     }
-
-    Completion asFailure() {
-        return new Completion(OperationOutcome.FAILED, failure, endedAt);
-    }
 }

@@ -80,7 +80,6 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 builder.workContext,
                 builder.locks,
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
-                builder.stallThreshold,
                 new AtomicLong(),
                 new StoredDependencies(stepLock, builder.storedSuccesses),
                 new WarningLimit());
@@ -132,15 +131,10 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
      * start.
      */
     private void failIfDeadlocked(OperationCall<?> call) {
-        Optional<OperationDeadlockException> deadlock = stepLock.runStep((now, effects) -> {
-            List<String> path = call.isPending() ? lifecycle.scheduler.findDeadlock(call) : null;
-            if (path == null) {
-                return Optional.empty();
-            }
-            OperationDeadlockException cause = new OperationDeadlockException(path);
-            lifecycle.cancel(call, cause, now, effects);
-            return Optional.of(cause);
-        });
+        Optional<OperationDeadlockException> deadlock = stepLock.runStep(
+                (now, effects) -> Optional.ofNullable(call.isPending() ? lifecycle.scheduler.findDeadlock(call) : null)
+                        .map(OperationDeadlockException::new)
+                        .filter(cause -> lifecycle.cancel(call, cause, now, effects)));
         if (deadlock.isPresent()) {
             throw deadlock.get();
         }
@@ -311,12 +305,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
         if (shutdown.isDue(now.nanos())) {
             lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, effects);
         }
-        long next = Math.min(lifecycle.tick(now, effects), shutdown.nextCheck(now.nanos()));
-        for (OperationTask task : lifecycle.runningOperations()) {
-            UntrackedWaitDetector waitDetector = ((OperationCall<?>) task).untrackedWaitDetector;
-            next = waitDetector == null ? next : Math.min(next, waitDetector.check(now.nanos()));
-        }
-        return next;
+        return Math.min(lifecycle.tick(now, effects), shutdown.nextCheck(now.nanos()));
     }
 
     @Override

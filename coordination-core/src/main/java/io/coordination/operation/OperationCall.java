@@ -61,24 +61,16 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     private final long submittedMicros;
 
-    /** The outcome, for waiting threads. Callers cannot attach stages to it, so completing it never runs user code. */
-    private final CompletableFuture<T> outcomeFuture = new CompletableFuture<>();
-    /** Created on demand, like {@code settled}. */
-    private volatile @Nullable ResultFuture<T> result;
+    private final ResultFuture<T> result = new ResultFuture<>(this, Milestone.CALLER_NOTIFIED);
 
+    /** Created on demand. */
     private volatile @Nullable ResultFuture<OperationReport> settled;
 
     /** The leases of nested operations that may still be rolled back. */
     private List<CallLease> retainedLeases = List.of();
-
-    private boolean hasReleasedLeases;
     /** Signaled when the operation is granted an execution slot. Null if no thread is waiting for that. */
     @Nullable
     Condition grantedCondition;
-
-    /** Tracks the operations that the body submitted. Null if there are none. */
-    @Nullable
-    UntrackedWaitDetector untrackedWaitDetector;
 
     /**
      * Unregisters the listener for the completion of the transaction in which the body runs. Null if there is no such
@@ -155,20 +147,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public CompletableFuture<T> result() {
-        ResultFuture<T> future;
-        synchronized (outcomeFuture) {
-            future = result;
-            if (future != null) {
-                return future;
-            }
-            future = new ResultFuture<>(this, Milestone.CALLER_NOTIFIED, outcomeFuture);
-            result = future;
-        }
-        if (outcomeFuture.isDone()) {
-            // The thread that completed the outcome may not have seen this future
-            future.propagateResult();
-        }
-        return future;
+        return result;
     }
 
     @Override
@@ -176,7 +155,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         return owner.withLock(() -> {
             ResultFuture<OperationReport> future = settled;
             if (future == null) {
-                future = new ResultFuture<>(this, Milestone.SETTLED, new CompletableFuture<>());
+                future = new ResultFuture<>(this, Milestone.SETTLED);
                 settled = future;
                 if (report != null) {
                     future.setResult(report);
@@ -190,8 +169,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public T await() throws InterruptedException {
         try {
-            boolean hasValue = outcomeFuture.isDone() && !outcomeFuture.isCompletedExceptionally();
-            return hasValue ? outcomeFuture.get() : result().get();
+            return result.get();
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             if (cause instanceof RuntimeException unchecked) {
@@ -300,17 +278,13 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         return owner.await(this, milestone, nanos);
     }
 
-    /**
-     * Completes the result without holding the lock. Returns the future whose dependent stages must run next, or null
-     * if there is none.
-     */
+    /** Completes the result without holding the lock. Returns the future whose dependent stages must run next. */
     @SuppressWarnings({"unchecked", "NullAway"}) // A body may return null
-    @Nullable
     ResultFuture<?> completeResult(OperationOutcome outcome, @Nullable Object value, @Nullable Throwable failure) {
         if (outcome == OperationOutcome.SUCCEEDED) {
-            outcomeFuture.complete((T) value);
+            result.setResult((T) value);
         } else {
-            outcomeFuture.completeExceptionally(
+            result.setFailure(
                     failure == null ? new IllegalStateException(LogText.of(id) + " ended as " + outcome) : failure);
         }
         return result;
@@ -324,12 +298,6 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
             future.setResult(finished);
         }
         return future;
-    }
-
-    boolean hasDependentStages() {
-        ResultFuture<T> resultFuture = result;
-        ResultFuture<OperationReport> settledFuture = settled;
-        return resultFuture != null && resultFuture.hasStages() || settledFuture != null && settledFuture.hasStages();
     }
 
     /**
@@ -362,18 +330,19 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
      * operation. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
+        boolean mayBeUndone = requireRun().hasSucceeded() && requireRun().hasRollbacks();
         List<CallLease> toRelease = new ArrayList<>();
         for (CallLease held : lease == null ? retainedLeases : addTo(retainedLeases, lease)) {
-            boolean isNeeded = held.operation.interceptor() != null
-                    || held.operation.rollback() != null && requireRun().hasSucceeded();
-            if (isNeeded && saga instanceof OperationCall<?> keeper && !keeper.hasReleasedLeases) {
+            boolean isKept = mayBeUndone || held.operation.interceptor() != null;
+            if (isKept
+                    && saga instanceof OperationCall<?> keeper
+                    && !keeper.requireRun().hasFinished()) {
                 keeper.retainedLeases = addTo(keeper.retainedLeases, held);
             } else {
                 toRelease.add(held);
             }
         }
         retainedLeases = List.of();
-        hasReleasedLeases = true;
         return toRelease;
     }
 

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.operation.OperationRegistry.DroppedOperation;
+import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -64,7 +65,7 @@ final class OperationLifecycle {
         scheduler.beginNested(task, outer);
         OperationRun outerRun = outer.requireRun();
         outer.nested = OperationTask.addTo(outer.nested, task);
-        outer.addWait(new Wait.OnOperation(task));
+        outer.waits = OperationTask.addTo(outer.waits, new Wait.OnOperation(task));
         task.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
         task.saga = task.isForRollback || outer.saga == null && outerRun.hasEnded() ? null : outer;
         begin(task, task.saga == null ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
@@ -109,7 +110,7 @@ final class OperationLifecycle {
     }
 
     /** Called when the body has returned or thrown; see {@link OperationRun#onBodyExited}. */
-    Step onBodyExited(OperationTask task, int attempt, AttemptOutcome outcome, Moment now, LifecycleEffects effects) {
+    Step onBodyExited(OperationTask task, int attempt, Outcome outcome, Moment now, LifecycleEffects effects) {
         lockWaits.onWaitEnded(task);
         if (outcome.thrown() != null) {
             cancelNested(task, now, effects);
@@ -160,7 +161,7 @@ final class OperationLifecycle {
     void onCallerRolledBack(OperationTask task, Moment now, LifecycleEffects effects) {
         boolean hadSucceeded = task.requireRun().hasSucceeded();
         invalidate(task, "the transaction in which it was called was rolled back", now, effects);
-        if (hadSucceeded && task.awaitsTransaction && scheduler.registry.find(task.id) == null) {
+        if (hadSucceeded && scheduler.registry.find(task.id) == null) {
             Completion failure = new Completion(OperationOutcome.FAILED, null, now.nanos());
             task.withAdopted().forEach(undone -> scheduler.registry.retainOutcome(undone, failure));
         }
@@ -298,7 +299,7 @@ final class OperationLifecycle {
         Completion completion = run.createCompletion(now.nanos());
         effects.notifyCaller(task, completion, run.result);
         if (!completion.isSuccess()) {
-            scheduler.onFailure(task, completion);
+            scheduler.dependencyResolver.onFailure(task, completion);
         }
     }
 
@@ -323,18 +324,14 @@ final class OperationLifecycle {
         Completion completion = run.createCompletion(now.nanos());
         settle(task, completion, now, effects);
         if (task.outer != null) {
-            endNested(task, run, task.outer);
+            task.outer.nested = OperationTask.removeFrom(task.outer.nested, task);
+        }
+        OperationRun saga = task.saga == null ? null : task.saga.requireRun();
+        if (saga != null && run.hasSucceeded() && (saga.isBodyRunning() || saga.awaitsTransaction())) {
+            saga.adopt(run);
         }
         scheduler.finish(task, task.toDependents(completion));
         stallDetector.recordProgress(now.nanos());
-    }
-
-    private static void endNested(OperationTask task, OperationRun run, OperationTask outer) {
-        OperationRun outerRun = outer.requireRun();
-        outer.nested = OperationTask.removeFrom(outer.nested, task);
-        if (run.hasSucceeded() && task.saga != null && (outerRun.isBodyRunning() || outerRun.awaitsTransaction())) {
-            outerRun.adopt(run);
-        }
     }
 
     private static void settle(OperationTask task, Completion completion, Moment now, LifecycleEffects effects) {

@@ -1,7 +1,8 @@
 package io.coordination.operation;
 
-import io.coordination.operation.AttemptOutcome.Kind;
 import io.coordination.operation.OperationInterceptor.Result;
+import io.coordination.operation.OwnCommit.Kind;
+import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.operation.RollbackStack.Compensation;
 import io.coordination.operation.internal.CommittingCall.Commit;
@@ -60,7 +61,7 @@ final class OperationRun {
 
     private Phase phase = Phase.BODY;
     private long bodyExitedAt = -1;
-    private AttemptOutcome ended = new AttemptOutcome(Kind.FAILED, BodyOutcome.NOT_STARTED, null, null);
+    private Outcome ended = new Outcome(Kind.FAILED, BodyOutcome.NOT_STARTED, new Result(null, null));
     private @Nullable OperationOutcome outcome;
     /** The time at which a body or rollback that was asked to stop is considered abandoned. */
     private long abandonAt = Alarm.NEVER;
@@ -69,7 +70,6 @@ final class OperationRun {
 
     private boolean abandoned;
     private boolean isInTransaction;
-    private boolean hasLease;
     /** The failure that invalidated an earlier success; null if there is none. */
     private @Nullable Throwable lateFailure;
 
@@ -100,18 +100,16 @@ final class OperationRun {
     }
 
     /** Records that the body has exited. Further calls have no effect. */
-    Step onBodyExited(int attemptNumber, AttemptOutcome attemptOutcome, long now) {
+    Step onBodyExited(int attemptNumber, Outcome attemptOutcome, long now) {
         if (phase != Phase.BODY || attemptNumber != attempt) {
             return new Step.Nothing();
         }
         bodyExitedAt = now;
         ended = attemptOutcome;
-        result = ended.value();
+        result = ended.result().value();
         // An earlier attempt may have left something to roll back
         body = ended.body() == BodyOutcome.NOT_STARTED ? body : ended.body();
-        if (ended.thrown() != null) {
-            commit = new OwnCommit();
-        }
+        commit = ended.thrown() == null ? commit : new OwnCommit();
         phase = Phase.NESTED;
         return onNestedExited(now);
     }
@@ -135,7 +133,7 @@ final class OperationRun {
         }
         if (thrown == null) {
             outcome = OperationOutcome.SUCCEEDED;
-            lateFailure = ended.failure();
+            lateFailure = ended.result().failure();
             return conclude(Reason.OUTER_FAILED, now);
         }
         if (mayRetry(now)) {
@@ -168,7 +166,7 @@ final class OperationRun {
      */
     private Step conclude(Reason cause, long now) {
         reason = cause;
-        boolean holdsKeyOrLease = hasLease || task.key != null || !task.keys.isEmpty();
+        boolean holdsKeyOrLease = task.operation.lock() != null || task.key != null || !task.keys.isEmpty();
         if (isInTransaction
                 && (holdsKeyOrLease || hasRollbacks() || task.hasNested(other -> other.awaitsTransaction))) {
             phase = Phase.TRANSACTION;
@@ -184,13 +182,12 @@ final class OperationRun {
         return startNextRollback(now);
     }
 
-    private boolean hasRollbacks() {
+    boolean hasRollbacks() {
         return task.operation.rollback() != null || !rollbackStack.compensations.isEmpty();
     }
 
-    void joinTransaction(boolean isUnderLease) {
+    void joinTransaction() {
         isInTransaction = true;
-        hasLease = isUnderLease;
     }
 
     Step leaveTransaction(long now) {
@@ -203,9 +200,13 @@ final class OperationRun {
      * after the transaction ends.
      */
     void invalidateSuccess(Throwable cause) {
-        if (phase == Phase.TRANSACTION && hasSucceeded()) {
+        if ((phase == Phase.TRANSACTION || phase == Phase.END) && hasSucceeded()) {
             lateFailure = cause;
         }
+    }
+
+    boolean hasFinished() {
+        return phase == Phase.END;
     }
 
     boolean awaitsTransaction() {
@@ -255,7 +256,8 @@ final class OperationRun {
     private Step attemptRollback() {
         phase = Phase.UNDO;
         Throwable cause = lateFailure != null ? lateFailure : failure;
-        return rollbackStack.attempt(task, reason, cause != null ? cause : ended.failure());
+        return rollbackStack.attempt(
+                task, reason, cause != null ? cause : ended.result().failure());
     }
 
     /** Records that the rollback has exited. {@code ran} is false if its lease could not be acquired. */

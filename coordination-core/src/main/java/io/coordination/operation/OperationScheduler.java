@@ -24,7 +24,7 @@ final class OperationScheduler {
     final OperationRegistry registry;
     private final SchedulingRules rules;
     private final OperationQueue queue;
-    private final DependencyResolver dependencyResolver;
+    final DependencyResolver dependencyResolver;
     private final QueueCapacity capacity;
 
     int occupiedSlots;
@@ -259,8 +259,7 @@ final class OperationScheduler {
      * transaction calls back.
      */
     private static boolean hasSucceededWithin(OperationTask outer, OperationTask other) {
-        OperationTask outermost = outer.outermostOperation();
-        return outermost.adopted != null && outermost.adopted.contains(other)
+        return outer.outermostOperation().adopted.contains(other)
                 || outer.isWithin(other) && other.requireRun().commit.isSucceeding();
     }
 
@@ -279,11 +278,6 @@ final class OperationScheduler {
         return concurrent == null ? null : new Wait.OnOperation(concurrent);
     }
 
-    /** Determines how the blocked operation can resolve the given wait. */
-    WaitResolution resolveWait(OperationTask blocked, Wait wait) {
-        return new WaitGraph(queue, blocked).search(wait);
-    }
-
     /** Returns the path of a deadlock that prevents the operation from ever starting, or null if there is none. */
     @Nullable
     List<String> findDeadlock(OperationTask unstarted) {
@@ -291,7 +285,7 @@ final class OperationScheduler {
                 ? unstarted.prerequisites.stream().map(Wait.OnOperation::new)
                 : Stream.ofNullable(unstarted.key).map(Wait.OnKey::new);
         for (Wait wait : waits.toList()) {
-            if (resolveWait(unstarted, wait) instanceof WaitResolution.Deadlock deadlock) {
+            if (new WaitGraph(queue, unstarted).search(wait) instanceof WaitResolution.Deadlock deadlock) {
                 return deadlock.path();
             }
         }
@@ -301,14 +295,6 @@ final class OperationScheduler {
     void endUnstarted(OperationTask task, Completion completion) {
         registry.drop(task, completion);
         dependencyResolver.onFinished(task, completion);
-    }
-
-    /**
-     * Called when a failure has been reported to the caller. Skips the dependents that require the operation to
-     * succeed.
-     */
-    void onFailure(OperationTask task, Completion completion) {
-        dependencyResolver.onFailure(task, completion);
     }
 
     /**
@@ -355,21 +341,16 @@ final class OperationScheduler {
         if (tryAdopt(task, completion)) {
             return;
         }
-        if (task.outer != null && task.outermostOperation().adopted != null) {
-            // Success was reported to the caller, but its transaction was then rolled back.
-            task.outermostOperation().adopted.remove(task);
-        }
+        // Success may have been reported to the caller before its transaction was rolled back
+        task.outermostOperation().adopted.remove(task);
         end(task, completion);
-        if (task.adopted != null) {
-            task.adopted.forEach(nested -> end(nested, nested.toDependents(completion)));
-            task.adopted = null;
-        }
+        task.adopted.forEach(nested -> end(nested, nested.toDependents(completion)));
+        task.adopted.clear();
     }
 
     /** Frees the id of a successful nested operation that has been rolled back. */
     void onRolledBack(OperationTask nested, Completion completion) {
-        OperationTask outermost = nested.outermostOperation();
-        if (outermost.adopted != null && outermost.adopted.remove(nested)) {
+        if (nested.outermostOperation().adopted.remove(nested)) {
             end(nested, completion);
             registry.retainOutcome(nested, completion);
         }

@@ -9,7 +9,6 @@ import io.coordination.operation.internal.WorksForOperation;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.WarningLimit;
-import io.coordination.time.Moment;
 import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
@@ -37,7 +36,6 @@ record OperationSubmitter(
         WorkContext workContext,
         @Nullable DistributedLockManager locks,
         Duration offerTimeout,
-        Duration stallThreshold,
         AtomicLong idSequence,
         StoredDependencies storedDependencies,
         WarningLimit warnings) {
@@ -133,7 +131,7 @@ record OperationSubmitter(
                     newCalls.add(calls.get(i));
                 }
             }
-            Admission admission = newCalls.isEmpty() ? new Admission.Accepted() : admit(newCalls, outer, effects);
+            Admission admission = newCalls.isEmpty() ? new Admission.Accepted() : admit(newCalls, outer);
             boolean shouldWait = outer == null
                     && remaining > 0
                     && admission instanceof Refused rejection
@@ -155,19 +153,11 @@ record OperationSubmitter(
         }
     }
 
-    private Admission admit(List<OperationCall<?>> calls, @Nullable OperationCall<?> outer, StepEffects effects) {
+    private Admission admit(List<OperationCall<?>> calls, @Nullable OperationCall<?> outer) {
         if (stepLock.shutdown.rejectsSubmissions) {
             return new Refused(calls.get(0), Reason.SHUT_DOWN, List.of());
         }
-        Moment now = stepLock.time.now();
-        Admission admission = stepLock.lifecycle.scheduler.admit(calls, outer, now.nanos());
-        if (outer != null && admission instanceof Admission.Accepted) {
-            if (outer.untrackedWaitDetector == null) {
-                outer.untrackedWaitDetector = new UntrackedWaitDetector(outer, stallThreshold);
-            }
-            effects.wakeAt(outer.untrackedWaitDetector.add(calls, now.nanos()));
-        }
-        return admission;
+        return stepLock.lifecycle.scheduler.admit(calls, outer, stepLock.time.nanos());
     }
 
     OperationRejectedException reportRejection(OperationCall<?> call, Refused rejection) {

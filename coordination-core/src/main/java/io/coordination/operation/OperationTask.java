@@ -8,6 +8,7 @@ import io.coordination.runtime.LogText;
 import io.coordination.time.Alarm;
 import io.coordination.work.internal.CallerContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -128,8 +129,7 @@ class OperationTask {
     /** The other operations that run in this root operation's execution slot, and have a key or a lock. */
     private List<OperationTask> keyedOperations = List.of();
     /** Successful nested operations with an id that other operations may depend on. */
-    @Nullable
-    Set<OperationTask> adopted;
+    Set<OperationTask> adopted = Collections.emptySet();
 
     OperationTask(
             Operation<?> operation,
@@ -230,14 +230,6 @@ class OperationTask {
         prerequisites = List.of();
     }
 
-    void addWait(Wait wait) {
-        waits = addTo(waits, wait);
-    }
-
-    void removeWait(Wait wait) {
-        waits = removeFrom(waits, wait);
-    }
-
     /** Starts running in the execution slot of the given operation, which may be this operation itself. */
     void enter(OperationTask other) {
         root = other;
@@ -297,21 +289,21 @@ class OperationTask {
     }
 
     void adopt(OperationTask nestedOperation) {
-        if (adopted == null) {
-            adopted = new LinkedHashSet<>();
-        }
+        adopted = adopted.isEmpty() ? new LinkedHashSet<>() : adopted;
         adopted.add(nestedOperation);
     }
 
     List<OperationTask> withAdopted() {
-        List<OperationTask> tasks = new ArrayList<>(adopted == null ? List.of() : adopted);
+        List<OperationTask> tasks = new ArrayList<>(adopted);
         tasks.add(this);
         return tasks;
     }
 
     /** Returns what dependents learn when this operation or its outermost one has completed in the given way. */
     Completion toDependents(Completion completion) {
-        return completion.isSuccess() && hasFailed() ? completion.asFailure() : completion;
+        return completion.isSuccess() && hasFailed()
+                ? new Completion(OperationOutcome.FAILED, null, completion.endedAt())
+                : completion;
     }
 
     /** Adds an element and returns the list. The list is allocated lazily, because most operations never need one. */

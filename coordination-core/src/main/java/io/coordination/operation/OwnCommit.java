@@ -1,6 +1,5 @@
 package io.coordination.operation;
 
-import io.coordination.operation.AttemptOutcome.Kind;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.internal.CommittingCall.Commit;
 import java.util.function.Supplier;
@@ -11,6 +10,30 @@ import org.jspecify.annotations.Nullable;
  * the last one counts. Guarded by the executor's lock.
  */
 final class OwnCommit {
+
+    enum Kind {
+        SUCCEEDED,
+        /** The body has returned, but its transaction was rolled back. The caller gets the value, and the rollback runs. */
+        DISCARDED,
+        FAILED,
+        /** The caller gets the failure, but the work may be committed. It is neither undone nor retried. */
+        IN_DOUBT
+    }
+
+    /** How an attempt has ended. The journal, the rollback, the caller's result and the locks all follow this value. */
+    record Outcome(Kind kind, BodyOutcome body, Result result) {
+
+        /** Returns the outcome after an interceptor has recorded it, or has failed to do so. */
+        Outcome after(Result recorded) {
+            return recorded.failure() == result.failure() ? this : new Outcome(Kind.FAILED, body, recorded);
+        }
+
+        /** Returns the exception for the caller, or null if the caller gets the value. */
+        @Nullable
+        Throwable thrown() {
+            return kind == Kind.DISCARDED ? null : result.failure();
+        }
+    }
 
     Commit state = Commit.NOT_BEGUN;
 
@@ -43,17 +66,14 @@ final class OwnCommit {
     }
 
     /** Decides how the attempt has ended. A failure after the commit, such as a lost lease, does not undo it. */
-    AttemptOutcome decide(BodyOutcome body, Result result, Supplier<Throwable> rollbackCause) {
-        Throwable failure = result.failure();
-        if (failure == null && state == Commit.ROLLED_BACK) {
-            return new AttemptOutcome(Kind.DISCARDED, body, result.value(), rollbackCause.get());
+    Outcome decide(BodyOutcome body, Result result, Supplier<Throwable> rollbackCause) {
+        if (result.failure() == null) {
+            return state == Commit.ROLLED_BACK
+                    ? new Outcome(Kind.DISCARDED, body, new Result(result.value(), rollbackCause.get()))
+                    : new Outcome(Kind.SUCCEEDED, body, result);
         }
-        if (failure == null) {
-            return new AttemptOutcome(Kind.SUCCEEDED, body, result.value(), null);
-        }
-        if (state == Commit.COMMITTED && method != null && method.failure() == null) {
-            return new AttemptOutcome(Kind.SUCCEEDED, BodyOutcome.SUCCEEDED, method.value(), null);
-        }
-        return new AttemptOutcome(isInDoubt ? Kind.IN_DOUBT : Kind.FAILED, body, result.value(), failure);
+        return state == Commit.COMMITTED && method != null && method.failure() == null
+                ? new Outcome(Kind.SUCCEEDED, BodyOutcome.SUCCEEDED, method)
+                : new Outcome(isInDoubt ? Kind.IN_DOUBT : Kind.FAILED, body, result);
     }
 }

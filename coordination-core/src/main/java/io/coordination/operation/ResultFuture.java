@@ -39,18 +39,19 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     private final Source source;
     private final Milestone milestone;
-    private final CompletableFuture<T> delegate;
-    private final CompletableFuture<?> ended;
+    private final CompletableFuture<T> delegate = new CompletableFuture<>();
 
-    ResultFuture(Source source, Milestone milestone, CompletableFuture<T> delegate) {
+    ResultFuture(Source source, Milestone milestone) {
         this.source = source;
         this.milestone = milestone;
-        this.delegate = delegate;
-        this.ended = delegate.handle((value, failure) -> true);
     }
 
     void setResult(T value) {
         delegate.complete(value);
+    }
+
+    void setFailure(Throwable failure) {
+        delegate.completeExceptionally(failure);
     }
 
     /** Whether {@link #propagateResult} would run caller code. */
@@ -81,7 +82,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public T getNow(T valueIfAbsent) {
-        return unlessCancelled().getNow(valueIfAbsent);
+        return isDone() ? join() : valueIfAbsent;
     }
 
     /**
@@ -107,8 +108,11 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone()) {
             source.await(milestone, Long.MAX_VALUE);
         }
-        ended.get();
-        return unlessCancelled().get();
+        try {
+            return delegate.get();
+        } catch (CancellationException possiblyWrapped) {
+            throw cancellation();
+        }
     }
 
     @Override
@@ -116,8 +120,11 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone() && !source.await(milestone, unit.toNanos(timeout))) {
             throw new TimeoutException("The operation " + LogText.of(source.id()) + " did not finish in time.");
         }
-        ended.get(timeout, unit);
-        return unlessCancelled().get();
+        try {
+            return delegate.get(timeout, unit);
+        } catch (CancellationException possiblyWrapped) {
+            throw cancellation();
+        }
     }
 
     @Override
@@ -133,16 +140,16 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (isInterrupted) {
             InterruptibleThread.interruptAgain();
         }
-        ended.join();
-        return unlessCancelled().join();
+        try {
+            return delegate.join();
+        } catch (CancellationException possiblyWrapped) {
+            throw cancellation();
+        }
     }
 
     /** Newer JDKs, such as 25, throw a plain exception, so callers could not catch the subclass that names the operation. */
-    private CompletableFuture<T> unlessCancelled() {
-        if (isCancelled()) {
-            throw (CancellationException) exceptionNow();
-        }
-        return delegate;
+    private CancellationException cancellation() {
+        return (CancellationException) exceptionNow();
     }
 
     @Override

@@ -69,10 +69,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
     }
 
     void unblock(OperationCall<?> lender, Wait wait) {
-        stepLock.runLocked(() -> {
-            lender.removeWait(wait);
-            return lender;
-        });
+        stepLock.runLocked(() -> lender.waits = OperationTask.removeFrom(lender.waits, wait));
     }
 
     /** Returns the operation that borrowed the execution slot, or null if the thread waited instead. */
@@ -85,11 +82,11 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
                 return null;
             }
             threads.recordWait(lender);
-            WaitResolution resolution = stepLock.lifecycle.scheduler.resolveWait(lender, wait);
+            WaitResolution resolution = new WaitGraph(stepLock.lifecycle.scheduler.registry.queue, lender).search(wait);
             if (resolution instanceof WaitResolution.Deadlock deadlock) {
                 throw new OperationDeadlockException(deadlock.path());
             }
-            lender.addWait(wait);
+            lender.waits = OperationTask.addTo(lender.waits, wait);
             if (resolution instanceof WaitResolution.Lend lend && wait instanceof Wait.OnOperation) {
                 stepLock.lifecycle.lendSlot(lend.task(), lender, stepLock.time.now(), effects);
                 return (OperationCall<?>) lend.task();
@@ -97,7 +94,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
             try {
                 waitForProgress(lender, wait, nanos);
             } finally {
-                lender.removeWait(wait);
+                lender.waits = OperationTask.removeFrom(lender.waits, wait);
             }
             return null;
         } finally {

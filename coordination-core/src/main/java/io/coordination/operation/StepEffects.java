@@ -209,7 +209,8 @@ final class StepEffects implements LifecycleEffects {
                         + " a time, even if their keys differ. If operations may run concurrently, raise"
                         + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a"
                         + " custom executor. If there are several slots, one is reserved for critical"
-                        + " operations. This warning is logged only once.",
+                        + " operations. A body lends its slot while it waits for the handle of an operation, but not"
+                        + " for a future that is derived from it. This warning is logged only once.",
                 SlotShortageDetector.THRESHOLD.toSeconds(),
                 rules.executorName(),
                 rules.nonCriticalSlots());

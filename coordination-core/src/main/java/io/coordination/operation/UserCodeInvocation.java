@@ -11,6 +11,7 @@ import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.internal.FailureLog;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +86,8 @@ final class UserCodeInvocation {
         if (call.lease == null) {
             return run();
         }
-        boolean isFirst = call.lease.heldLease() == null;
-        Lease bodyLease = call.lease.acquireForBody(call::cancel);
-        if (isFirst && (call.outer != null || call.unregisterTransaction != null)) {
-            threads.shareLease(call, bodyLease);
-        }
+        boolean mayBeKept = call.outer != null || call.unregisterTransaction != null;
+        Lease bodyLease = call.lease.acquireForBody(call::cancel, mayBeKept ? this::share : lease -> {});
         if (call.mayLoseSlot) {
             threads.stepLock.run((now, effects) -> threads.stepLock.lifecycle.lockWaits.onLockAcquired(call));
         }
@@ -106,6 +104,10 @@ final class UserCodeInvocation {
             }
         }
         return result;
+    }
+
+    private void share(Lease lease) {
+        threads.shareLease(call, lease);
     }
 
     private @Nullable Object run() throws Exception {
@@ -129,11 +131,8 @@ final class UserCodeInvocation {
         OperationInterceptor.Factory factory = call.operation.interceptor();
         if (factory != null && call.interceptor == null) {
             call.interceptor = factory.create(call.interceptedCall());
-        } else if (factory == null && call.saga instanceof OperationCall<?> outer) {
-            OperationInterceptor outerInterceptor = outer.interceptor;
-            if (outerInterceptor != null && call.operation.rollback() != null) {
-                outerInterceptor.onNestedOperation(call.name());
-            }
+        } else if (call.operation.hasRollbackInMemory() && call.saga instanceof OperationCall<?> saga) {
+            Optional.ofNullable(saga.interceptor).ifPresent(journal -> journal.onNestedOperation(call.name()));
         }
         return call.interceptor;
     }
@@ -214,7 +213,7 @@ final class UserCodeInvocation {
         Duration maxWait = interceptor == null ? null : interceptor.lostLockWait();
         Lease lease;
         try {
-            lease = callLease.acquireForRollback(maxWait);
+            lease = callLease.acquireForRollback(maxWait, this::share);
         } catch (LockNotAcquiredException notAcquired) {
             if (interceptor == null
                     || maxWait == null

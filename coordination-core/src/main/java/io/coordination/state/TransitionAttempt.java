@@ -163,11 +163,11 @@ final class TransitionAttempt<S, E> {
         if (rollbacks != null && settings.transactions().join(committed -> undoLater(context)) != null) {
             return List.of();
         }
-        if (rollbacks == null || settings.transactions().hasRoom()) {
-            return undoNow(context);
+        if (rollbacks != null && !settings.transactions().hasRoom()) {
+            undoLater(context);
+            return List.of();
         }
-        undoLater(context);
-        return List.of();
+        return undoNow(context);
     }
 
     private void undoLater(DefaultTransitionContext<S, E> context) {

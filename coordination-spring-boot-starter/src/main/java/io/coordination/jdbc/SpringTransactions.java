@@ -26,13 +26,8 @@ public final class SpringTransactions implements OperationSurroundings, Transact
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
     /** The transactions as one operation sees them. */
-    private final class Participation implements Surrounding, OperationTransactions {
-
-        private final Operation<?> operation;
-
-        Participation(Operation<?> operation) {
-            this.operation = operation;
-        }
+    private record Participation(SpringTransactions all, Operation<?> operation)
+            implements Surrounding, OperationTransactions {
 
         /** An operation must fail if the database silently rolls back a transaction that its body or rollback begins. */
         @Override
@@ -68,7 +63,7 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
         @Override
         public boolean hasRoom() {
-            return SpringTransactions.this.hasRoom();
+            return all.hasRoom();
         }
 
         @Override
@@ -99,7 +94,7 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public Surrounding of(String id, Operation<?> operation) {
-        return new Participation(operation);
+        return new Participation(this, operation);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,15 @@ public interface FenceableLease extends Lease {
 
     /** Lets other callers enter this lease until it is closed, one at a time. */
     void share(Sharing sharing);
+
+    /** Runs the action for each resource of a lease, unless the application has wrapped its lease. */
+    static void forEach(Lease lease, Consumer<FenceableLease> action) {
+        for (Lease handle : lease.byResource().values()) {
+            if (handle instanceof FenceableLease known) {
+                action.accept(known);
+            }
+        }
+    }
 
     /** Returns the part of the caller's maximum wait that the acquisition has not used. */
     Duration unusedWait();

@@ -64,16 +64,16 @@ final class OperationMutations {
                         "the slot is released as soon as the caller is notified",
                         "more operations are running than there are slots|the slot for critical.*",
                         Mutant.of(
-                                OperationScheduler.class,
-                                "dependencyResolver.onFailure(task, completion);",
-                                "$0 releaseSlot(task);")),
+                                OperationLifecycle.class,
+                                "scheduler.dependencyResolver.onFailure(task, completion);",
+                                "$0 scheduler.releaseSlot(task);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
                         "two operations hold the key.*",
                         Mutant.of(
-                                OperationScheduler.class,
-                                "dependencyResolver.onFailure(task, completion);",
-                                "$0 releaseKeys(task);")),
+                                OperationLifecycle.class,
+                                "scheduler.dependencyResolver.onFailure(task, completion);",
+                                "$0 scheduler.releaseKeys(task);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
                         "two operations hold the key.*",

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.operation.WalkOperation.Action;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -447,7 +448,7 @@ final class OperationWalk implements LifecycleEffects {
                 operation.joinedTransaction = operation.transaction;
                 TransactionalCaller existingCaller = operation.transaction.get(0).caller;
                 operation.caller = existingCaller == null ? new TransactionalCaller() : existingCaller;
-                requireRun(operation).joinTransaction(false);
+                requireRun(operation).joinTransaction();
             }
             operation.isBodyRunning = true;
             operation.attempt = attempt.number();
@@ -562,7 +563,7 @@ final class OperationWalk implements LifecycleEffects {
         }
     }
 
-    static AttemptOutcome decide(WalkOperation operation, @Nullable Throwable thrown) {
+    static Outcome decide(WalkOperation operation, @Nullable Throwable thrown) {
         return requireRun(operation)
                 .commit
                 .decide(
@@ -647,7 +648,7 @@ final class OperationWalk implements LifecycleEffects {
                 if (isAwaited) {
                     outer.currentNested = nested;
                 } else {
-                    outer.removeWait(new Wait.OnOperation(nested));
+                    outer.waits = OperationTask.removeFrom(outer.waits, new Wait.OnOperation(nested));
                 }
             }
             return decision;
@@ -674,7 +675,7 @@ final class OperationWalk implements LifecycleEffects {
             return;
         }
         outer.waits = List.of();
-        outer.addWait(wait);
+        outer.waits = OperationTask.addTo(outer.waits, wait);
         scheduler.registry.queue.addWaiter(wait.key(), outer.root);
         outer.requestedKey = wait.key();
         pollForKey(outer, wait.key(), nested, isAwaited);
@@ -684,7 +685,7 @@ final class OperationWalk implements LifecycleEffects {
         if (blocked.caller != null) {
             blocked.caller.awaitedOperation = blocked;
         }
-        return scheduler.resolveWait(blocked, wait);
+        return new WaitGraph(scheduler.registry.queue, blocked).search(wait);
     }
 
     /** Polls until the key has been granted to the outer operation. */
@@ -725,7 +726,7 @@ final class OperationWalk implements LifecycleEffects {
             exitBody(operation, false);
             return;
         }
-        operation.addWait(wait);
+        operation.waits = OperationTask.addTo(operation.waits, wait);
         if (resolution instanceof WaitResolution.Lend lend) {
             WalkOperation borrower = (WalkOperation) lend.task();
             count("lent");

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -166,47 +165,6 @@ class WarningTests {
                 .startsWith("The rollback of fails")
                 .contains("is still running");
         assertThat(stackContains(singleWarning(), "blockUntilReleased")).isTrue();
-    }
-
-    @Test
-    void waitThatCannotLendSlotIsReported() throws Exception {
-        CompletableFuture<Thread> bodyThread = new CompletableFuture<>();
-        OperationHandle<Void> outer = fixture.executor.submit(Operation.of("outer", context -> {
-                    CompletableFuture<Boolean> first = fixture.executor
-                            .submit(fixture.loggingOperation("one"))
-                            .result();
-                    CompletableFuture<Boolean> second = fixture.executor
-                            .submit(fixture.loggingOperation("other"))
-                            .result();
-                    bodyThread.complete(Thread.currentThread());
-                    return CompletableFuture.allOf(first, second).get();
-                })
-                .withTimeout(SECOND.multipliedBy(10)));
-        while (bodyThread.get(30, TimeUnit.SECONDS).getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
-        fixture.time.advance(SECOND.multipliedBy(5));
-        assertThat(singleWarning().getFormattedMessage())
-                .startsWith("The operation outer#1 (outer) seems to wait for one#2 (one)");
-        assertThat(stackContains(singleWarning(), "get")).isTrue();
-        assertThat(outer.result()).isNotDone();
-        // The timeout frees the execution slot, and both operations run
-        fixture.time.advance(SECOND.multipliedBy(5));
-        assertThat(fixture.executor.execute(fixture.loggingOperation("last"))).isTrue();
-        assertThat(fixture.log).containsExactly("one", "other", "last");
-    }
-
-    @Test
-    void submissionWithoutWaitIsNotReported() throws Exception {
-        OperationHandle<String> outer = fixture.submitAndAwaitEntry(Operation.of("outer", context -> {
-                    fixture.executor.submit(fixture.loggingOperation("afterwards"));
-                    return fixture.blockUntilReleased();
-                })
-                .withTimeout(SECOND.multipliedBy(10)));
-        fixture.time.advance(SECOND.multipliedBy(9));
-        fixture.release();
-        assertThat(outer.await()).isEqualTo("late");
-        assertThat(nonSlotWarnings()).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.fence;
 
+import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
@@ -344,7 +345,9 @@ public final class TransactionFence {
         if (checked.isEmpty() || connection.isUnused()) {
             return;
         }
-        connection.requireNotAborted();
+        if (transaction.isAborted()) {
+            throw new TransactionAbortedException(transaction.name());
+        }
         call(jdbc -> {
             Access access = access(jdbc);
             if (access == Access.NONE && !jdbc.url().equals(preparedUrl)) {

@@ -18,28 +18,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** The calling thread's transaction, as seen by the journal. */
-public final class JournalTransaction implements Journal.Transaction {
-
-    private final ThreadTransaction transaction;
-    private final CallersTransaction statements;
-    private final JournalInserts inserts;
-    private final boolean isOnDataSource;
-    private final Predicate<Session> reachesJournal;
-    private final TransactionOutcome outcome;
-
-    private JournalTransaction(
-            ThreadTransaction transaction,
-            boolean isOnDataSource,
-            CallersTransaction statements,
-            JournalInserts inserts,
-            Predicate<Session> reachesJournal) {
-        this.transaction = transaction;
-        this.isOnDataSource = isOnDataSource;
-        this.reachesJournal = reachesJournal;
-        this.statements = statements;
-        this.inserts = inserts;
-        this.outcome = TransactionOutcome.track(transaction);
-    }
+public record JournalTransaction(
+        ThreadTransaction transaction,
+        TransactionOutcome outcome,
+        boolean isOnDataSource,
+        CallersTransaction statements,
+        JournalInserts inserts,
+        Predicate<Session> reachesJournal)
+        implements Journal.Transaction {
 
     /** Returns the current thread's transaction, or null if none is open. */
     public static @Nullable JournalTransaction current(
@@ -49,8 +35,9 @@ public final class JournalTransaction implements Journal.Transaction {
             return null;
         }
         ThreadTransaction writable = innermost.isReadOnly() ? null : statements.find();
+        ThreadTransaction chosen = writable == null ? innermost : writable;
         return new JournalTransaction(
-                writable == null ? innermost : writable, writable != null, statements, inserts, reachesJournal);
+                chosen, TransactionOutcome.track(chosen), writable != null, statements, inserts, reachesJournal);
     }
 
     /** The transaction may run on a tenant's database, where other instances would not find the end record. */

@@ -39,6 +39,10 @@ final class CommitOutcome {
         return state != State.NOT_SENT;
     }
 
+    boolean isAwaitingResult() {
+        return state == State.SENT;
+    }
+
     /** Only the first failure is that of the commit. */
     void onFailure(Throwable failure) {
         if (state == State.SENT) {
@@ -51,10 +55,6 @@ final class CommitOutcome {
         if (state == State.SENT) {
             state = State.REFUSED;
         }
-    }
-
-    void markCommittedIfSent() {
-        state = state == State.SENT ? State.COMMITTED : state;
     }
 
     void markCommitted() {

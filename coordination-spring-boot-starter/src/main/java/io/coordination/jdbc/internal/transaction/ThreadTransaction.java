@@ -516,12 +516,13 @@ public final class ThreadTransaction {
             // After a callback has marked the transaction for rollback, a JDBC manager commits it, and reports a
             // rollback
             if (completionStatus == STATUS_ROLLED_BACK
+                    && commit.isAwaitingResult()
                     && status != null
                     && status.isGlobalRollbackOnly()
                     && hibernate == null
                     && tracker != null
                     && tracker.isLastBeforeCommit(ThreadTransaction.this)) {
-                commit.markCommittedIfSent();
+                commit.markCommitted();
             }
             markEnded();
             forgetIfUntracked();

@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
@@ -172,13 +171,6 @@ public final class TransactionConnection {
     }
 
     // ---- rollbacks by the database
-
-    public void requireNotAborted() {
-        if (isAborted(false)) {
-            throw new TransactionAbortedException(
-                    Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), ""));
-        }
-    }
 
     /** Leaves an unused lazy connection alone, because the application may not have chosen its tenant yet. */
     private RollbackBehavior behavior() {

@@ -32,10 +32,6 @@ public interface RunningTransaction {
 
     /** Declares that only the transaction still needs an adopted lease. */
     static void markRetained(Lease lease) {
-        for (Lease handle : lease.byResource().values()) {
-            if (handle instanceof FenceableLease fenceable) {
-                fenceable.markRetained();
-            }
-        }
+        FenceableLease.forEach(lease, FenceableLease::markRetained);
     }
 }

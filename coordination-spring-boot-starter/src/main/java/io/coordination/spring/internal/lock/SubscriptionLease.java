@@ -40,9 +40,8 @@ public final class SubscriptionLease {
             ContextView context) {
         return Mono.create(sink -> {
             // The manager recognizes a saga, which may keep these locks, by the thread
-            Runnable detach = context.<OperationContext>getOrEmpty(OperationContext.class)
-                    .map(OperationContext::attach)
-                    .orElse(() -> {});
+            OperationContext saga = context.getOrDefault(OperationContext.class, null);
+            Runnable detach = saga == null ? () -> {} : saga.attach();
             CompletableFuture<Lease> pending;
             try {
                 pending = LockSets.acquireAsync(lockManager, requestedLocks, heldLeases);

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.operation;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
+import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.lock.RunningTransaction;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
     private @Nullable Object runUntilReturned(OperationCall call) throws Throwable {
         Result result;
         try {
-            result = Result.of(start(Operation.of(method.name(), context -> call.proceed(context, transaction)), call));
+            result = await(start(Operation.of(method.name(), context -> call.proceed(context, transaction)), call));
             if (result.failure() instanceof InterruptedException interrupted && !call.hasStarted()) {
                 throw interrupted;
             }
@@ -54,8 +55,7 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
             throw call.toInterruptedException(interrupted);
         }
         CompletableFuture<@Nullable Object> result = handle.result();
-        Throwable failure =
-                result.isCompletedExceptionally() ? Result.of(handle).failure() : null;
+        Throwable failure = result.isCompletedExceptionally() ? await(handle).failure() : null;
         call.onEnded(failure);
         return call.shouldSkip(failure) ? method.result().skippedResult() : result;
     }
@@ -75,27 +75,16 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
         return ((CompletionStage<@Nullable Object>) stage).whenComplete((value, failure) -> call.onEnded(failure));
     }
 
-    /**
-     * The outcome of an operation.
-     *
-     * @param failure the exception exactly as the body threw it, or null if the operation succeeded
-     */
-    private record Result(@Nullable Object value, @Nullable Throwable failure) {
-
-        /**
-         * Waits for completion if necessary, because a duplicate call that joins a running operation gets its handle
-         * before that operation has completed.
-         */
-        @SuppressWarnings("EmptyCatch") // the result holds the same failure, unwrapped
-        static Result of(OperationHandle<?> handle) throws InterruptedException {
-            if (!handle.result().isDone()) {
-                try {
-                    handle.await();
-                } catch (RuntimeException | Error failure) {
-                    // Reported through the result below
-                }
+    /** Returns the exception exactly as the body has thrown it. A duplicate that joins a running operation has to wait. */
+    @SuppressWarnings("EmptyCatch") // the result holds the same failure, unwrapped
+    private static Result await(OperationHandle<?> handle) throws InterruptedException {
+        if (!handle.result().isDone()) {
+            try {
+                handle.await();
+            } catch (RuntimeException | Error failure) {
+                // Reported through the result below
             }
-            return handle.result().handle(Result::new).join();
         }
+        return handle.result().handle(Result::new).join();
     }
 }

@@ -21,8 +21,9 @@ record Declaration(Transaction transaction, Set<Feature> features) {
     }
 
     enum Feature {
-        /** An operation with a rollback and an id. */
+        /** An operation with an id. */
         OPERATION,
+        NO_ROLLBACK,
         DURABLE,
         KEY,
         RETRY,
@@ -31,7 +32,7 @@ record Declaration(Transaction transaction, Set<Feature> features) {
         FUTURE;
 
         boolean needsOperation() {
-            return this == DURABLE || this == KEY || this == RETRY;
+            return this == NO_ROLLBACK || this == DURABLE || this == KEY || this == RETRY;
         }
     }
 
@@ -55,10 +56,11 @@ record Declaration(Transaction transaction, Set<Feature> features) {
         return features.contains(feature);
     }
 
-    /** The retry of a future runs on another thread, outside the transactions of the program. */
+    /** The retry of a future would leave the thread of the program. Other combinations are left out to start sooner. */
     boolean isValid() {
         return (has(Feature.OPERATION) || features.stream().noneMatch(Feature::needsOperation))
-                && !(has(Feature.RETRY) && has(Feature.FUTURE));
+                && !(has(Feature.RETRY) && has(Feature.FUTURE))
+                && !(has(Feature.NO_ROLLBACK) && (has(Feature.RETRY) || has(Feature.FUTURE) || has(Feature.DURABLE)));
     }
 
     Declaration withoutStarter() {

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.operation.generated;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.DURABLE;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.KEY;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.LOCK;
+import static io.coordination.spring.internal.operation.generated.Declaration.Feature.NO_ROLLBACK;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.OPERATION;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.RETRY;
 import static io.coordination.spring.internal.operation.generated.Declaration.Transaction.NESTED;
@@ -130,6 +131,10 @@ class GeneratedProgramsTests {
                         new Block(CATCH, call(NONE, List.of(OPERATION, DURABLE, LOCK), THROW)),
                         new Block(AFTER_COMMIT, call(NONE, plain, locked))),
                 call(REQUIRED, plain, new Block(AFTER_COMMIT, call(REQUIRES_NEW, durable, SET_ROLLBACK_ONLY))),
+                call(NONE, plain, call(NONE, List.of(OPERATION, NO_ROLLBACK, LOCK), keyedStep), THROW),
+                transaction(
+                        new Block(CATCH, call(NESTED, List.of(), call(NONE, List.of(OPERATION, NO_ROLLBACK)), THROW)),
+                        dependent),
                 call(READ_ONLY, plain, caughtSqlError),
                 transaction(call(NONE, durable, caughtSqlError)),
                 transaction(new Block(AFTER_COMMIT, call(NESTED, List.of(), TRANSITION))));

@@ -77,10 +77,13 @@ final class Generator {
                 : oneOf(Transaction.values());
         Set<Feature> features = EnumSet.noneOf(Feature.class);
         for (Feature feature : Feature.values()) {
-            if (percent(
-                    feature == Feature.OPERATION
-                            ? 70
-                            : feature == Feature.FUTURE || feature == Feature.RETRY ? 15 : 40)) {
+            int chance = switch (feature) {
+                case OPERATION -> 70;
+                case DURABLE, KEY, LOCK -> 40;
+                case NO_ROLLBACK -> 30;
+                case RETRY, FUTURE -> 15;
+            };
+            if (percent(chance)) {
                 features.add(feature);
             }
         }

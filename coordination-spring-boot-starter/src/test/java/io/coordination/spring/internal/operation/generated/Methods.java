@@ -89,10 +89,11 @@ public class Methods {
 
     private static String declare(Declaration declaration) {
         String operation = """
-                @AtomicOperation(name = "%s", id = "#p0.id", dependsOn = "#p0.dependencies", rollback = "undo",
+                @AtomicOperation(name = "%s", id = "#p0.id", dependsOn = "#p0.dependencies", rollback = "%s",
                         key = "%s", durable = %s, retries = %d, retryBackoff = "0")
                 """.formatted(
                         declaration,
+                        declaration.has(Feature.NO_ROLLBACK) ? "" : "undo",
                         declaration.has(Feature.KEY) ? "#p0.key" : "",
                         declaration.has(Feature.DURABLE),
                         declaration.has(Feature.RETRY) ? 1 : 0);

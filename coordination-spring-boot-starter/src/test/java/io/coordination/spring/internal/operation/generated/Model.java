@@ -263,7 +263,8 @@ final class Model implements Interpreter.Features {
                 firstId + Interpreter.IDS_PER_RUN));
         operations.stream()
                 .filter(Objects::nonNull)
-                .filter(Operation::isUndone)
+                .filter(operation ->
+                        operation.isUndone() && !operation.call.declaration().has(Feature.NO_ROLLBACK))
                 .forEach(undone -> remains.addAll(Starter.describeRollback(undone.id - firstId)));
         return remains;
     }
