@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** The lease of an operation, which is acquired before its body and held through its rollback. */
 final class CallLease {
 
-    final Operation<?> operation;
+    /** Whether the journal lists the lock for a durable step. Its next holder would then undo the open saga. */
+    volatile boolean isInJournal;
+
+    private final Operation<?> operation;
     private final OperationOptions options;
     private final LockSet lockSet;
     private final @Nullable DistributedLockManager manager;

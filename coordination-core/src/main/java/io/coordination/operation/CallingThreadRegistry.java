@@ -63,9 +63,7 @@ final class CallingThreadRegistry {
         stepLock.runLocked(() -> {
             call.unregisterTransaction = unregister;
             call.caller = caller;
-            if (unregister != null) {
-                call.requireRun().joinTransaction();
-            }
+            call.requireRun().isInTransaction = unregister != null;
             caller.enter(call);
             String key = call.operation.key();
             if (call.key == null && key != null && call.operation.isAsync()) {

@@ -214,11 +214,8 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public @Nullable Throwable cancellation() {
-        OperationCall<?> current = this;
-        while (current != null && current.cancellation == null) {
-            current = (OperationCall<?>) current.saga;
-        }
-        return current == null ? null : current.cancellation;
+        Throwable own = cancellation;
+        return own == null && saga instanceof OperationCall<?> enclosing ? enclosing.cancellation() : own;
     }
 
     @Override
@@ -254,8 +251,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public Optional<Lease> lease() {
-        CallLease nearest = nearestLease();
-        return nearest == null ? Optional.empty() : Optional.ofNullable(nearest.heldLease());
+        return Optional.ofNullable(nearestLease()).map(CallLease::heldLease);
     }
 
     @Override
@@ -326,15 +322,13 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     /**
      * Returns the leases to release when the operation is done, except those that its saga keeps for a later rollback.
-     * The journal lists the lock of a failed step until the outermost operation ends, and a new holder would undo that
-     * operation. Must be called under the executor's lock.
+     * Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
         boolean mayBeUndone = requireRun().hasSucceeded() && requireRun().hasRollbacks();
         List<CallLease> toRelease = new ArrayList<>();
         for (CallLease held : lease == null ? retainedLeases : addTo(retainedLeases, lease)) {
-            boolean isKept = mayBeUndone || held.operation.interceptor() != null;
-            if (isKept
+            if ((mayBeUndone || held.isInJournal)
                     && saga instanceof OperationCall<?> keeper
                     && !keeper.requireRun().hasFinished()) {
                 keeper.retainedLeases = addTo(keeper.retainedLeases, held);
@@ -349,10 +343,6 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */
     @Nullable
     CallLease nearestLease() {
-        OperationCall<?> current = this;
-        while (current != null && current.lease == null) {
-            current = (OperationCall<?>) current.outer;
-        }
-        return current == null ? null : current.lease;
+        return lease == null && outer instanceof OperationCall<?> enclosing ? enclosing.nearestLease() : lease;
     }
 }

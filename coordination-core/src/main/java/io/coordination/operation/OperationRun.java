@@ -68,8 +68,9 @@ final class OperationRun {
 
     OwnCommit commit = new OwnCommit();
 
+    boolean isInTransaction;
+
     private boolean abandoned;
-    private boolean isInTransaction;
     /** The failure that invalidated an earlier success; null if there is none. */
     private @Nullable Throwable lateFailure;
 
@@ -184,10 +185,6 @@ final class OperationRun {
 
     boolean hasRollbacks() {
         return task.operation.rollback() != null || !rollbackStack.compensations.isEmpty();
-    }
-
-    void joinTransaction() {
-        isInTransaction = true;
     }
 
     Step leaveTransaction(long now) {

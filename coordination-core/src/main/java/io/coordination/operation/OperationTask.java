@@ -177,11 +177,7 @@ class OperationTask {
 
     /** Returns the outermost enclosing operation, with which this one succeeds or is rolled back. */
     OperationTask outermostOperation() {
-        OperationTask task = this;
-        while (task.outer != null) {
-            task = task.outer;
-        }
-        return task;
+        return outer == null ? this : outer.outermostOperation();
     }
 
     /** Whether this operation is part of a rollback, at any nesting depth. */
@@ -281,11 +277,8 @@ class OperationTask {
      * depth.
      */
     boolean isWithin(OperationTask other) {
-        OperationTask current = this;
-        while (current != null && current != other) {
-            current = current.outer != null ? current.outer : current.lender;
-        }
-        return current != null;
+        OperationTask enclosing = outer != null ? outer : lender;
+        return this == other || enclosing != null && enclosing.isWithin(other);
     }
 
     void adopt(OperationTask nestedOperation) {

@@ -131,6 +131,7 @@ final class UserCodeInvocation {
         OperationInterceptor.Factory factory = call.operation.interceptor();
         if (factory != null && call.interceptor == null) {
             call.interceptor = factory.create(call.interceptedCall());
+            Optional.ofNullable(call.nearestLease()).ifPresent(lease -> lease.isInJournal = true);
         } else if (call.operation.hasRollbackInMemory() && call.saga instanceof OperationCall<?> saga) {
             Optional.ofNullable(saga.interceptor).ifPresent(journal -> journal.onNestedOperation(call.name()));
         }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /**
@@ -94,7 +95,7 @@ final class ScriptedInstance extends VirtualProcess {
     private void execute(Runnable task) {
         Class<?> origin = task.getClass().getNestHost();
         if (origin == LockGuard.class
-                || (origin == Recovery.class && executor.current().isPresent())) {
+                || (origin == FutureTask.class && executor.current().isPresent())) {
             task.run();
         } else {
             scenario.scheduler.start(tasks, 0, task);

@@ -9,6 +9,7 @@ import io.coordination.operation.OperationExecutorBuilder;
 import io.coordination.operation.OperationSurroundings;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /**
  * A process that runs the production executor and durable operations, with {@link VirtualTimeScheduler} as its threads.
@@ -98,12 +99,12 @@ final class SimulatedInstance extends VirtualProcess implements OperationSurroun
      */
     private void execute(Runnable task) {
         Class<?> origin = task.getClass().getNestHost();
-        if (origin != Recovery.class && origin != LockGuard.class
+        if (origin != FutureTask.class && origin != LockGuard.class
                 || executor.current().isEmpty()) {
             walk.scheduler.start(tasks, 0, task);
             return;
         }
-        walk.count(origin == Recovery.class ? "recoveries for a duplicate" : "checks of a lock");
+        walk.count(origin == FutureTask.class ? "recoveries for a duplicate" : "checks of a lock");
         SimulatedTransaction callerTransaction = transaction.get();
         transaction.remove();
         task.run();

@@ -448,7 +448,7 @@ final class OperationWalk implements LifecycleEffects {
                 operation.joinedTransaction = operation.transaction;
                 TransactionalCaller existingCaller = operation.transaction.get(0).caller;
                 operation.caller = existingCaller == null ? new TransactionalCaller() : existingCaller;
-                requireRun(operation).joinTransaction();
+                requireRun(operation).isInTransaction = true;
             }
             operation.isBodyRunning = true;
             operation.attempt = attempt.number();

@@ -170,6 +170,10 @@ class DurableMethodsTests {
                 }));
         assertThat(endRowCountsAtCommit).as("end rows of the step and the root").containsExactly(2L);
 
+        // The annotation records the success too
+        outer.runNonDurable(
+                order(3), () -> application.getBean(DurableOperations.class).succeedWithTransaction(null));
+
         assertThatIllegalStateException()
                 .isThrownBy(() -> outer.runNonDurable(order(2), () -> {
                     throw new IllegalStateException();

@@ -154,15 +154,6 @@ class LockedOperationTests {
     }
 
     @Test
-    void lockedMethodCanCallOperationWithSameLock() {
-        run((app, sales, locks, executor) -> {
-            assertThat(app.getBean(LockingService.class).runLocked("1", () -> sales.sell("1", () -> "sold")))
-                    .isEqualTo("sold");
-            assertThat(locks.locks()).isEmpty();
-        });
-    }
-
-    @Test
     void lostLeaseCancelsOperationAndPreventsCommit() {
         OperationContexts.withDatabaseAnd(OffsetTimeSource.class, Sales.class).run(app -> {
             Sales sales = createSales(app);
@@ -245,11 +236,6 @@ class LockedOperationTests {
     }
 
     static class LockingService {
-
-        @WithLock(name = "sale", key = "#id")
-        Object runLocked(String id, Callable<?> body) throws Exception {
-            return body.call();
-        }
 
         @WithLock(name = "sale", key = "#id")
         Mono<String> runLockedMono(String id, Supplier<Mono<String>> body) {

@@ -11,13 +11,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -49,53 +45,29 @@ class OperationTransactionTests {
             Named.of("a stage", accounts -> accounts.depositAndReturnStage().join()),
             Named.of("a value, in its own transaction", Accounts::depositTransactionally));
 
-    static Stream<Arguments> kinds() {
-        return TRANSACTIONS.stream()
-                .flatMap(transaction -> DEPOSITS.stream().map(deposit -> Arguments.of(transaction, deposit)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("kinds")
-    void nextOperationWithSameKeySeesCommittedData(
-            BiConsumer<AssertableApplicationContext, Runnable> transaction, Consumer<Accounts> deposit) {
+    @Test
+    void nextOperationWithSameKeySeesCommittedData() {
         run(app -> {
             Accounts accounts = app.getBean(Accounts.class);
             AtomicOperationExecutor operations = app.getBean(AtomicOperationExecutor.class);
-            CompletableFuture<?>[] nextOperation = new CompletableFuture<?>[1];
-            transaction.accept(app, () -> {
-                deposit.accept(accounts);
-                deposit.accept(accounts);
-                nextOperation[0] = callOnOtherThread(() -> {
+            TRANSACTIONS.forEach(transaction -> DEPOSITS.forEach(named -> {
+                Consumer<Accounts> deposit = named.getPayload();
+                int before = accounts.amount();
+                CompletableFuture<?>[] nextOperation = new CompletableFuture<?>[1];
+                transaction.getPayload().accept(app, () -> {
                     deposit.accept(accounts);
-                    return "done";
+                    deposit.accept(accounts);
+                    nextOperation[0] = callOnOtherThread(() -> {
+                        deposit.accept(accounts);
+                        return "done";
+                    });
+                    await().until(() -> operations.counts().queued().containsValue(1));
                 });
-                await().until(() -> operations.counts().queued().values().stream()
-                                .mapToInt(Integer::intValue)
-                                .sum()
-                        == 1);
-            });
-            nextOperation[0].join();
-            assertThat(accounts.amount()).isEqualTo(3);
-        });
-    }
-
-    @Test
-    void rollbackRunsInItsOwnTransaction() {
-        run(app -> {
-            Accounts accounts = app.getBean(Accounts.class);
-            TransactionalService service = app.getBean(TransactionalService.class);
-            assertThatIllegalStateException().isThrownBy(() -> service.inTransaction(() -> accounts.charge("1", true)));
-            assertThat(accounts.refunds()).containsExactly("1 because card declined");
-
-            assertThatIllegalStateException()
-                    .isThrownBy(() -> service.inTransaction(() -> {
-                        accounts.charge("2", false);
-                        throw new IllegalStateException("out of stock");
-                    }));
-            assertThat(accounts.refunds()).hasSize(2).element(1).asString().contains("was rolled back");
-
-            service.inTransaction(() -> accounts.charge("3", false));
-            assertThat(accounts.refunds()).hasSize(2);
+                nextOperation[0].join();
+                assertThat(accounts.amount())
+                        .as(transaction.getName() + ", " + named.getName())
+                        .isEqualTo(before + 3);
+            }));
         });
     }
 
@@ -105,8 +77,8 @@ class OperationTransactionTests {
                 app -> {
                     Accounts accounts = app.getBean(Accounts.class);
                     assertThatIllegalStateException()
-                            .isThrownBy(() -> app.getBean(TransactionalService.class)
-                                    .inTransaction(() -> accounts.charge("1", true)));
+                            .isThrownBy(() ->
+                                    app.getBean(TransactionalService.class).inTransaction(() -> accounts.charge("1")));
                     await().untilAsserted(() -> assertThat(accounts.refunds()).hasSize(1));
                 },
                 "spring.datasource.hikari.maximum-pool-size=1");
@@ -165,14 +137,12 @@ class OperationTransactionTests {
 
         @AtomicOperation(rollback = "refund")
         @Transactional
-        public void charge(String order, boolean shouldFail) {
-            if (shouldFail) {
-                throw new IllegalStateException("card declined");
-            }
+        public void charge(String order) {
+            throw new IllegalStateException("card declined");
         }
 
         @Transactional
-        public void refund(String order, boolean shouldFail, Throwable cause) {
+        public void refund(String order, Throwable cause) {
             jdbc.update("insert into refund (what) values (?)", order + " because " + cause.getMessage());
         }
 

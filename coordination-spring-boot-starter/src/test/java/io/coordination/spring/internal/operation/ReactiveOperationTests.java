@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.WithLock;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationTimeoutException;
@@ -304,6 +305,16 @@ class ReactiveOperationTests {
     }
 
     @Test
+    void sagaEntersTheLockThatItKeeps() {
+        run((feed, executor) -> {
+            Mono<String> steps = feed.lockedStep().then(feed.lockedStep()).then(feed.locked());
+
+            assertThat(feed.mono("saga", () -> steps).block(TIMEOUT)).isEqualTo("locked");
+            assertThat(feed.events()).isEmpty();
+        });
+    }
+
+    @Test
     void failedMonoIsRetried() {
         run((feed, executor) -> {
             AtomicInteger attempts = new AtomicInteger();
@@ -391,18 +402,29 @@ class ReactiveOperationTests {
             events.add("undone " + name + " " + context.reason());
         }
 
-        @AtomicOperation(timeout = "50ms", rollback = "undoAfterTimeout")
+        @AtomicOperation(timeout = "50ms", rollback = "undoWithoutArguments")
         Mono<String> monoWithShortTimeout(Supplier<Mono<String>> body) {
             return body.get();
         }
 
-        @AtomicOperation(timeout = "50ms", rollback = "undoAfterTimeout")
+        @AtomicOperation(timeout = "50ms", rollback = "undoWithoutArguments")
         Flux<String> fluxWithShortTimeout(Supplier<Flux<String>> body) {
             return body.get();
         }
 
-        private void undoAfterTimeout() {
+        private void undoWithoutArguments() {
             events.add("undone");
+        }
+
+        @AtomicOperation(rollback = "undoWithoutArguments")
+        @WithLock(name = "feed", waitAtMost = "0")
+        Mono<String> lockedStep() {
+            return Mono.just("step");
+        }
+
+        @WithLock(name = "feed", waitAtMost = "0")
+        Mono<String> locked() {
+            return Mono.just("locked");
         }
 
         @AtomicOperation

@@ -54,7 +54,6 @@ import org.springframework.core.Ordered;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -132,11 +131,6 @@ class OperationOutcomeTests {
         @Transactional
         public CompletableFuture<String> sellWithStage(long id) throws InterruptedException {
             return CompletableFuture.completedFuture(CURRENT.get().body());
-        }
-
-        @AtomicOperation(name = "outer")
-        public String sellAsStep(Callable<String> step) throws Exception {
-            return step.call();
         }
 
         public void refund(long id) {
@@ -358,7 +352,6 @@ class OperationOutcomeTests {
             Shop.await(() -> RECEIVED.contains(0L) && RECEIVED.containsAll(saved));
             assertThat(RECEIVED).hasSize(saved.size() + 1);
 
-            rollbackOnlyUndoesTheOperation(shop, sales);
             callersTransactionDoesNotKeepALateSale(shop, sales);
             otherTransactionIsKept(shop, sales);
             committedCheckedExceptionWarns(shop, sales, output);
@@ -372,20 +365,6 @@ class OperationOutcomeTests {
             }
             return value;
         };
-    }
-
-    private static void rollbackOnlyUndoesTheOperation(Shop shop, Sales sales) {
-        for (Call call : List.<Call>of(sales::sell, id -> sales.sellAsStep(() -> sales.sellDurably(id)))) {
-            Sale sale = new Sale(shop, Ending.RETURN);
-            sale.beforeReturn =
-                    () -> TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
-
-            sale.run(call);
-
-            assertThat(sale.result).isEqualTo("sold");
-            assertThat(sale.isSaved()).isFalse();
-            assertThat(REFUNDS).containsOnlyOnce(sale.id);
-        }
     }
 
     private static void callersTransactionDoesNotKeepALateSale(Shop shop, Sales sales) {

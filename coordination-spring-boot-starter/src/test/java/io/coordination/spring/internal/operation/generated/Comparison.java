@@ -24,6 +24,7 @@ final class Comparison {
 
     /** Returns the difference of the simplest program that can be derived from this one and has any. */
     Optional<Difference> findSmallestDifference(Block program) {
+        if (Boolean.getBoolean("programs.all")) return findDifference(program); // DEBUG
         return findDifference(program).map(this::shrink);
     }
 

@@ -60,7 +60,7 @@ record Declaration(Transaction transaction, Set<Feature> features) {
     boolean isValid() {
         return (has(Feature.OPERATION) || features.stream().noneMatch(Feature::needsOperation))
                 && !(has(Feature.RETRY) && has(Feature.FUTURE))
-                && !(has(Feature.NO_ROLLBACK) && (has(Feature.RETRY) || has(Feature.FUTURE) || has(Feature.DURABLE)));
+                && !(has(Feature.NO_ROLLBACK) && (has(Feature.RETRY) || has(Feature.FUTURE)));
     }
 
     Declaration withoutStarter() {

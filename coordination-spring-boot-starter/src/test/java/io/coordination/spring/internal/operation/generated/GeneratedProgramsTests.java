@@ -30,6 +30,7 @@ import io.coordination.spring.internal.operation.generated.Statement.Block;
 import io.coordination.spring.internal.transaction.Server;
 import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
+import io.coordination.support.server.Databases;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -43,13 +44,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 class GeneratedProgramsTests {
 
     private static final long FIRST_SEED = Long.getLong("programs.first", 0);
-    private static final int COUNT = Integer.getInteger("programs.count", 300);
+    private static final int COUNT = Integer.getInteger("programs.count", Databases.areReduced() ? 300 : 500);
 
     @ParameterizedTest
-    @StoreSource(
-            value = {"POSTGRESQL, JDBC", "POSTGRESQL, JPA", "MARIADB, JDBC", "MARIADB, JPA", "H2, JDBC", "MYSQL, JDBC"},
-            embeddedOnly = "POSTGRESQL")
-    void starterAgreesWithTheModel(Server server, Access access) {
+    @StoreSource(embeddedOnly = "POSTGRESQL")
+    void starterAgreesWithTheModel(Server server) {
+        compare(server, Access.JDBC);
+        if (!Databases.areReduced()) {
+            compare(server, Access.JPA);
+        }
+    }
+
+    private static void compare(Server server, Access access) {
+        if (!(server + ", " + access).equals(System.getProperty("programs.on", server + ", " + access)))
+            return; // DEBUG
         DataSource database = server.createDatabase();
         HikariDataSource pool = Shop.pool(database);
         pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
@@ -65,11 +73,14 @@ class GeneratedProgramsTests {
             boolean hasSavepoints = access == Access.JDBC;
             for (Block program : rarePrograms()) {
                 if (hasSavepoints || !program.toString().contains(NESTED.name())) {
-                    assertAgrees(comparison, "A rare program", program);
+                    assertAgrees(comparison, "With " + access + ", a rare program", program);
                 }
             }
             for (long seed = FIRST_SEED; seed < FIRST_SEED + COUNT; seed++) {
-                assertAgrees(comparison, "The program of seed " + seed, Generator.program(seed, hasSavepoints));
+                assertAgrees(
+                        comparison,
+                        "With " + access + ", the program of seed " + seed,
+                        Generator.program(seed, hasSavepoints));
             }
             assertThat(comparison.rollbacks).isGreaterThan(COUNT / 2);
         }
@@ -130,6 +141,11 @@ class GeneratedProgramsTests {
                         durable,
                         new Block(CATCH, call(NONE, List.of(OPERATION, DURABLE, LOCK), THROW)),
                         new Block(AFTER_COMMIT, call(NONE, plain, locked))),
+                call(
+                        REQUIRED,
+                        durable,
+                        new Block(CATCH, call(NONE, List.of(OPERATION, LOCK), durableStep, THROW)),
+                        new Block(AFTER_COMMIT, lockedStep)),
                 call(REQUIRED, plain, new Block(AFTER_COMMIT, call(REQUIRES_NEW, durable, SET_ROLLBACK_ONLY))),
                 call(NONE, plain, call(NONE, List.of(OPERATION, NO_ROLLBACK, LOCK), keyedStep), THROW),
                 transaction(

@@ -44,6 +44,10 @@ final class Model implements Interpreter.Features {
             this.isInCallersTransaction = isInCallersTransaction;
         }
 
+        boolean hasRollback() {
+            return !call.declaration().has(Feature.NO_ROLLBACK);
+        }
+
         boolean isUndone() {
             return hasFailed || (saga != null && (saga.hasFailed || saga.operation.isUndone()));
         }
@@ -85,6 +89,9 @@ final class Model implements Interpreter.Features {
     private final List<Attempt> running = new ArrayList<>();
     private final List<String> effectsOutside = new ArrayList<>();
 
+    /** The transactions that can write, or in which an operation with a rollback has run. */
+    private final Set<Interpreter.OpenTransaction> withWorkToLose = new HashSet<>();
+
     /** The attempt whose method is the innermost one, or null if that method is no operation. */
     private @Nullable Attempt called;
 
@@ -108,7 +115,7 @@ final class Model implements Interpreter.Features {
                 invocation.id, call, outer == null || outer.hasEnded() ? null : outer, interpreter.isInTransaction());
         operations.add(operation);
         if (interpreter.isInTransaction()) {
-            follow(isCommitted -> operation.hasFailed |= !isCommitted);
+            follow(operation, isCommitted -> operation.hasFailed |= !isCommitted);
         }
         try {
             runAttempts(operation, invocation, call.declaration().has(Feature.RETRY) ? 1 : 0);
@@ -171,7 +178,7 @@ final class Model implements Interpreter.Features {
             if (attempt != null) {
                 attempt.canCommit = !status.isReadOnly();
             }
-            follow(isCommitted -> {
+            follow(attempt == null ? null : attempt.operation, isCommitted -> {
                 if (attempt != null) {
                     attempt.isCommitted = isCommitted;
                     attempt.isRolledBack = !isCommitted;
@@ -188,8 +195,11 @@ final class Model implements Interpreter.Features {
     }
 
     /** Reports whether the work from now on is committed, before the program's callbacks learn that. */
-    private void follow(Consumer<Boolean> onOutcome) {
+    private void follow(@Nullable Operation operation, Consumer<Boolean> onOutcome) {
         Interpreter.OpenTransaction transaction = interpreter.transaction();
+        if (!transaction.isReadOnly || (operation != null && operation.hasRollback())) {
+            withWorkToLose.add(transaction);
+        }
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             private final Set<Object> laterSavepoints = new HashSet<>();
             private boolean isLost;
@@ -215,7 +225,9 @@ final class Model implements Interpreter.Features {
             @Override
             public void beforeCompletion() {
                 try {
-                    interpreter.shop.jdbc.execute("select 1");
+                    if (withWorkToLose.contains(transaction)) {
+                        interpreter.shop.jdbc.execute("select 1");
+                    }
                 } catch (DataAccessException aborted) {
                     isLost = true;
                     if (transaction.isCommitting) {
@@ -263,8 +275,7 @@ final class Model implements Interpreter.Features {
                 firstId + Interpreter.IDS_PER_RUN));
         operations.stream()
                 .filter(Objects::nonNull)
-                .filter(operation ->
-                        operation.isUndone() && !operation.call.declaration().has(Feature.NO_ROLLBACK))
+                .filter(operation -> operation.isUndone() && operation.hasRollback())
                 .forEach(undone -> remains.addAll(Starter.describeRollback(undone.id - firstId)));
         return remains;
     }

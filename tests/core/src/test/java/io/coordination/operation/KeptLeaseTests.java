@@ -1,0 +1,148 @@
+package io.coordination.operation;
+
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockManagerBuilder;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A lock that a saga keeps belongs to that saga. These are the cases with threads, which generated programs lack. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class KeptLeaseTests {
+
+    private static final Resource SEAT = Resource.of("seat", "1");
+    private static final LockOptions OPTIONS =
+            LockOptions.defaults().withLease(Duration.ofSeconds(5)).withMaximumHold(Duration.ofSeconds(10));
+    private static final LockOptions NO_WAIT = OPTIONS.withWaitAtMost(Duration.ZERO);
+
+    private final VirtualTime time = new VirtualTime();
+    private final DistributedLockManager locks =
+            new LockManagerBuilder().timeSource(time).scheduler(time).build();
+    private final ExecutorService workers = Executors.newCachedThreadPool();
+    private final OperationsUnderTest ops = new OperationsUnderTest(
+            time,
+            new OperationExecutorBuilder()
+                    .locks(locks)
+                    .concurrency(3)
+                    .workers(workers)
+                    .defaultOptions(
+                            OperationOptions.defaults().withTimeout(null).withRollbackAttempts(1)));
+
+    @AfterEach
+    void close() {
+        ops.close();
+        locks.close();
+        workers.shutdown();
+    }
+
+    private Operation<Lease> step(String name, LockOptions options) {
+        return Operation.of(name, context -> context.lease().orElseThrow())
+                .withLock(SEAT, options)
+                .withRollback(context -> {
+                    Objects.requireNonNull(context.lease()).ensureHeld();
+                    ops.log.add("undo " + name);
+                });
+    }
+
+    @Test
+    void otherThreadCannotEnterBetweenSteps() throws Exception {
+        OperationHandle<Boolean> saga = ops.submitAndAwaitEntry(Operation.of("saga", context -> {
+            Lease first = context.execute(step("first", OPTIONS));
+            ops.blockUntilReleased();
+            return context.execute(step("second", NO_WAIT)).token().equals(first.token());
+        }));
+
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
+        Optional<Lease> ofOtherOperation =
+                ops.executor.execute(Operation.of("other", context -> locks.tryAcquire(SEAT, NO_WAIT)));
+        assertThat(ofOtherOperation).isEmpty();
+        ops.release();
+
+        assertThat(saga.await()).isTrue();
+        awaitReport(saga);
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void parallelStepsWithOneLockRunInTurn() throws Exception {
+        CompletableFuture<String> firstWork = new CompletableFuture<>();
+        CompletableFuture<Thread> sagaThread = new CompletableFuture<>();
+        OperationHandle<Boolean> saga = ops.executor.submit(Operation.of("saga", context -> {
+            context.start(Operation.ofAsync("first", first -> firstWork)
+                    .withLock(SEAT, OPTIONS)
+                    .withRollback(undone -> {}));
+            sagaThread.complete(Thread.currentThread());
+            return context.execute(
+                    Operation.of("second", second -> firstWork.isDone()).withLock(SEAT, OPTIONS));
+        }));
+        Thread waiter = sagaThread.join();
+        while (!saga.result().isDone() && waiter.getState() == Thread.State.RUNNABLE) {
+            Thread.onSpinWait();
+        }
+
+        firstWork.complete("done");
+
+        assertThat(saga.await()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void stepsShareOnePermit(int permits) throws Exception {
+        LockOptions options = NO_WAIT.withPermits(permits);
+
+        int held = ops.executor.execute(Operation.of("saga", context -> {
+            for (int i = 0; i <= permits; i++) {
+                context.execute(step("step", options));
+            }
+            return locks.locks().size();
+        }));
+
+        assertThat(held).isOne();
+    }
+
+    @Test
+    void asyncRequestWaitsForTheSaga() throws Exception {
+        CompletableFuture<Lease> request = ops.executor.execute(Operation.of("saga", context -> {
+            context.execute(step("step", OPTIONS));
+            CompletableFuture<Lease> pending = locks.acquireAsync(SEAT, OPTIONS);
+            assertThat(pending).isNotDone();
+            return pending;
+        }));
+
+        assertThat(request.join().closeAndWait()).isTrue();
+    }
+
+    @Test
+    void stepsShareTheLeaseThatReplacesALostOne() throws Exception {
+        OperationHandle<String> saga = ops.submitAndAwaitEntry(Operation.<String>of("saga", context -> {
+            context.execute(step("first", NO_WAIT));
+            context.execute(step("second", NO_WAIT));
+            ops.blockUntilReleased();
+            throw new IllegalStateException("broken");
+        }));
+
+        time.advance(Duration.ofSeconds(10));
+        ops.release();
+
+        assertThatThrownBy(saga::await).hasMessage("broken");
+        assertThat(awaitReport(saga).rollbackFailed()).isFalse();
+        assertThat(ops.log).containsExactly("undo second", "undo first");
+        assertThat(locks.locks()).isEmpty();
+    }
+}
