@@ -15,7 +15,7 @@ public class DurableOperationException extends CoordinationException {
 
     /** The kinds of failure. */
     public enum Reason {
-        /** The id belongs to a call with different arguments, or of another tenant. The body has not run. */
+        /** The id belongs to a call with different arguments, or of another tenant or user. The body has not run. */
         OTHER_ARGUMENTS,
         /** Arguments or a result are too large or cannot be read back, or an operation has too many steps. */
         NOT_STORABLE,
