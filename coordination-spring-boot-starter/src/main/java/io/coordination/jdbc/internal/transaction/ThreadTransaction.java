@@ -513,8 +513,7 @@ public final class ThreadTransaction {
         @Override
         public void afterCompletion(int completionStatus) {
             isEndConfirmed |= completionStatus != STATUS_UNKNOWN;
-            // After a callback has marked the transaction for rollback, a JDBC manager commits it, and reports a
-            // rollback
+            // A JDBC manager commits a transaction that a callback has marked for rollback, but reports a rollback
             if (completionStatus == STATUS_ROLLED_BACK
                     && commit.isAwaitingResult()
                     && status != null

@@ -4,12 +4,17 @@ import io.coordination.TransactionAbortedException;
 import io.coordination.spring.internal.operation.generated.Declaration.Feature;
 import io.coordination.spring.internal.operation.generated.Statement.Block;
 import io.coordination.spring.internal.transaction.Shop;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Runs programs with the {@link Model} and with the {@link Starter}, and shrinks one that tells them apart. */
 final class Comparison {
+
+    /** A fault may make each run wait for a timeout. */
+    private static final Duration SHRINK_TIMEOUT = Duration.ofMinutes(2);
 
     record Difference(Block program, String description, List<Exception> failures) {}
 
@@ -24,15 +29,15 @@ final class Comparison {
 
     /** Returns the difference of the simplest program that can be derived from this one and has any. */
     Optional<Difference> findSmallestDifference(Block program) {
-        if (Boolean.getBoolean("programs.all")) return findDifference(program); // DEBUG
-        return findDifference(program).map(this::shrink);
+        return findDifference(program).map(found -> shrink(found, Instant.now().plus(SHRINK_TIMEOUT)));
     }
 
-    private Difference shrink(Difference found) {
+    private Difference shrink(Difference found, Instant deadline) {
         for (Block simpler : found.program().simpler().toList()) {
-            Optional<Difference> smaller = findDifference(simpler);
+            Optional<Difference> smaller =
+                    Instant.now().isBefore(deadline) ? findDifference(simpler) : Optional.empty();
             if (smaller.isPresent()) {
-                return shrink(smaller.get());
+                return shrink(smaller.get(), deadline);
             }
         }
         return found;

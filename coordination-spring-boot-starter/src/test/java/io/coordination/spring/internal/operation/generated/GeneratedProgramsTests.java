@@ -56,8 +56,6 @@ class GeneratedProgramsTests {
     }
 
     private static void compare(Server server, Access access) {
-        if (!(server + ", " + access).equals(System.getProperty("programs.on", server + ", " + access)))
-            return; // DEBUG
         DataSource database = server.createDatabase();
         HikariDataSource pool = Shop.pool(database);
         pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
@@ -90,11 +88,6 @@ class GeneratedProgramsTests {
         comparison.findSmallestDifference(program).ifPresent(difference -> {
             String message = name + " differs from the model. " + difference.description() + " It shrinks to "
                     + difference.program();
-            if (Boolean.getBoolean("programs.all")) {
-                System.err.println("DIFF " + message + " LAST "
-                        + difference.failures().stream().reduce((a, b) -> b));
-                return;
-            }
             AssertionError error = new AssertionError(message);
             difference.failures().stream().distinct().forEach(error::addSuppressed);
             throw error;
