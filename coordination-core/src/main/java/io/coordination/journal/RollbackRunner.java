@@ -7,7 +7,6 @@ import io.coordination.operation.BodyOutcome;
 import io.coordination.operation.RollbackContext;
 import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.Observers;
-import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
@@ -20,13 +19,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /** Runs the rollbacks of stored steps, using the arguments and results stored in the journal. */
 record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry definitions, FailureLog failures) {
-
-    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** A step that this instance can undo. */
     record UndoableStep(

@@ -256,7 +256,10 @@ class OperationTask {
     /** Returns a running step that has one of these locks. Its saga may keep that lock, so a wait for the lock would not end. */
     @Nullable
     OperationTask findConcurrentWithLock(@Nullable LockSet locks) {
-        for (OperationTask other : locks == null ? List.<OperationTask>of() : root.keyedOperations) {
+        if (locks == null) {
+            return null;
+        }
+        for (OperationTask other : root.keyedOperations) {
             if (!other.awaitsTransaction && !isWithin(other) && LockSets.waitsFor(locks, other.operation.lock())) {
                 return other;
             }

@@ -69,15 +69,17 @@ final class CurrentUser {
         /** Spring names an unknown principal by its {@code toString}, which may differ in each request. */
         static boolean hasStableName(Principal user) {
             Object principal = user instanceof Authentication known ? known.getPrincipal() : null;
-            boolean isStable = principal == null
+            if (principal == null
                     || !user.getName()
-                            .equals(principal.getClass().getName() + "@" + Integer.toHexString(principal.hashCode()));
-            if (!isStable && WARNING.once()) {
+                            .equals(principal.getClass().getName() + "@" + Integer.toHexString(principal.hashCode()))) {
+                return true;
+            }
+            if (WARNING.once()) {
                 log.warn(
                         "The principal {} has no name, so each user who knows the id of a durable operation gets its result. Let that class implement java.security.Principal. This is logged once.",
                         principal.getClass().getName());
             }
-            return isStable;
+            return false;
         }
     }
 

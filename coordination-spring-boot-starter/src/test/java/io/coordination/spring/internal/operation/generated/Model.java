@@ -4,8 +4,10 @@ import io.coordination.spring.internal.operation.generated.Declaration.Feature;
 import io.coordination.spring.internal.operation.generated.Scope.Completion;
 import io.coordination.spring.internal.operation.generated.Statement.Action;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -88,6 +90,7 @@ final class Model implements Interpreter.Features {
     private final List<@Nullable Operation> operations = new ArrayList<>();
     private final List<Attempt> running = new ArrayList<>();
     private final List<String> effectsOutside = new ArrayList<>();
+    private final Map<Long, Action> effectsInTransactions = new HashMap<>();
 
     /** The transactions that can write, or in which an operation with a rollback has run. */
     private final Set<Interpreter.OpenTransaction> withWorkToLose = new HashSet<>();
@@ -258,7 +261,8 @@ final class Model implements Interpreter.Features {
     @Override
     public void perform(Action effect, long id) {
         if (interpreter.isInTransaction()) {
-            interpreter.shop.jdbc.update("insert into card (id, balance) values (?, ?)", id, effect.ordinal());
+            interpreter.shop.jdbc.update("insert into card (id) values (?)", id);
+            effectsInTransactions.put(id, effect);
         } else {
             effectsOutside.add(effect + " " + (id - interpreter.firstId));
         }
@@ -269,8 +273,8 @@ final class Model implements Interpreter.Features {
         long firstId = interpreter.firstId;
         List<String> remains = new ArrayList<>(effectsOutside);
         remains.addAll(interpreter.shop.outside.query(
-                "select id, balance from card where id > ? and id < ?",
-                (row, index) -> Action.values()[row.getInt(2)] + " " + (row.getLong(1) - firstId),
+                "select id from card where id > ? and id < ?",
+                (row, index) -> effectsInTransactions.get(row.getLong(1)) + " " + (row.getLong(1) - firstId),
                 firstId,
                 firstId + Interpreter.IDS_PER_RUN));
         operations.stream()
