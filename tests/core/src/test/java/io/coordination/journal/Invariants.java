@@ -172,9 +172,15 @@ final class Invariants implements SimulatedTables.Listener {
         step.rollbackCount++;
     }
 
+    /** Only crashes in a row stop the recovery. */
+    void onOutcomeReported(String attempt) {
+        stepsBegunIn(attempt).forEach(step -> step.recoveriesWithoutOutcome = 0);
+    }
+
     private void onRecovery(WalkStep step, RollbackContext context) {
         String attempt = Intent.attemptIdOf(context.attemptId());
         step.recoveryCount++;
+        step.recoveriesWithoutOutcome++;
         require(verdicts.containsKey(attempt), "a recovery undoes a step before the verdict", step);
         require(
                 context.result() != null || step.outer == null || !step.hasReturned || !step.hasBegun(),
@@ -184,7 +190,7 @@ final class Invariants implements SimulatedTables.Listener {
             require(
                     step.rollbackDefect != RollbackDefect.KILLS
                             || !walk.hasFaultyRollbacks
-                            || step.recoveryCount <= StoredAttempt.MAX_CRASHES,
+                            || step.recoveriesWithoutOutcome <= StoredAttempt.MAX_CRASHES,
                     "a rollback keeps killing instances",
                     step);
             for (WalkStep other : stepsBegunIn(attempt)) {

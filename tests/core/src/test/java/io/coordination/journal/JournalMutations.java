@@ -83,7 +83,7 @@ final class JournalMutations {
                         Mutant.of(Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.PURGED", "false")),
                 new Mutation(
                         "an owner deletes an attempt that is in doubt",
-                        STEP_LOST + "|an id has succeeded twice",
+                        STEP_LOST + "|an id has succeeded twice|" + LATE_COMMIT,
                         Mutant.of(
                                 Attempt.class,
                                 "if (isInDoubt || !pendingRollbacks",

@@ -141,7 +141,13 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
 
     @Override
     public boolean replace(String rootId, Progress expected, Progress next) {
-        return call("replace", List.of(rootId, next), () -> walk.tables.replace(rootId, expected, next));
+        return call("replace", List.of(rootId, next), () -> {
+            boolean isReplaced = walk.tables.replace(rootId, expected, next);
+            if (isReplaced && next.owner().isEmpty()) {
+                walk.invariants.onOutcomeReported(Intent.attemptIdOf(rootId));
+            }
+            return isReplaced;
+        });
     }
 
     @Override

@@ -49,6 +49,7 @@ final class WalkStep {
 
     int rollbackCount;
     int recoveryCount;
+    int recoveriesWithoutOutcome;
 
     /** The instance that is currently running the step's rollback. */
     @Nullable
