@@ -212,10 +212,10 @@ final class Attempt {
     }
 
     /**
-     * Whether the owner may run the rollback itself. Unless the attempt is decided, the root must have just been read.
+     * Whether the owner may undo the step and release its id. Unless the attempt is decided, the root must have just been read.
      */
     boolean mayUndo(String stepId) {
-        return needsRollback(step(stepId)) && (verdict == Verdict.OPEN || verdict == Verdict.SUCCESS);
+        return isPending(step(stepId)) && (verdict == Verdict.OPEN || verdict == Verdict.SUCCESS);
     }
 
     void markUndone(String stepId) {
@@ -261,7 +261,11 @@ final class Attempt {
     }
 
     private boolean needsRollback(Step step) {
-        return step.hasBegun && step.intent.hasRollback() && !step.isUndone && !isKept(step);
+        return step.intent.hasRollback() && isPending(step);
+    }
+
+    private boolean isPending(Step step) {
+        return step.hasBegun && !step.isUndone && !isKept(step);
     }
 
     private boolean isKept(Step step) {

@@ -275,9 +275,11 @@ final class DurableCall implements JournaledInterceptor {
                                 + " operation has not succeeded.",
                         failure);
             }
-            if (!attempt.queryState(state -> state.mayUndo(id))) {
-                return;
-            }
+        }
+        if (!attempt.queryState(state -> state.mayUndo(id))) {
+            return;
+        }
+        if (intent().hasRollback()) {
             runRollback(rollback, context);
         }
         attempt.updateState(state -> state.markUndone(id));

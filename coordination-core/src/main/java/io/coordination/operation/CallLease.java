@@ -79,11 +79,9 @@ final class CallLease {
         return acquire(lockSet.withOptions(lockOptions -> limitWait(lockOptions, limit)), onAcquired);
     }
 
-    private static LockOptions limitWait(LockOptions lockOptions, Duration maxWait) {
-        Duration configuredWait = lockOptions.waitAtMost();
-        return configuredWait != null && configuredWait.compareTo(maxWait) < 0
-                ? lockOptions
-                : lockOptions.withWaitAtMost(maxWait);
+    private static LockOptions limitWait(LockOptions lock, Duration maxWait) {
+        Duration configured = lock.waitAtMost();
+        return configured != null && configured.compareTo(maxWait) < 0 ? lock : lock.withWaitAtMost(maxWait);
     }
 
     private Lease acquire(LockSet locks, Consumer<Lease> onAcquired) throws InterruptedException {

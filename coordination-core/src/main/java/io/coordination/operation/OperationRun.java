@@ -232,10 +232,7 @@ final class OperationRun {
         if (phase != Phase.PAUSE) {
             return new Step.Nothing();
         }
-        if (outcome != null) {
-            return conclude(stopReason(), now);
-        }
-        return startNextAttempt();
+        return outcome == null ? startNextAttempt() : conclude(stopReason(), now);
     }
 
     private Step startNextRollback(long now) {

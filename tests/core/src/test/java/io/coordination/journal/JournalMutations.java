@@ -40,7 +40,7 @@ final class JournalMutations {
                         Mutant.of(Attempt.class, "void markCommitInDoubt() {", "$0 if (true) return;")),
                 new Mutation(
                         "a commit counts although the insert of the verdict has failed",
-                        STEP_LOST,
+                        FALSE_RESULT + "|" + STEP_LOST,
                         Mutant.of(
                                 RunningAttempt.class, "isVerdictInserted && verdictTransaction", "verdictTransaction")),
                 new Mutation(
@@ -108,6 +108,14 @@ final class JournalMutations {
                         "a success releases its id",
                         "an id has succeeded twice",
                         Mutant.of(Change.class, "Kind.KEEP :", "Kind.KEEP_WITHOUT_ID :")),
+                new Mutation(
+                                "a step without a rollback releases its id while the success may arrive",
+                                "an id has succeeded twice",
+                                Mutant.of(
+                                        DurableCall.class,
+                                        "if (!attempt.queryState(state -> state.mayUndo(id)))",
+                                        "if (intent().hasRollback() && !attempt.queryState(state -> state.mayUndo(id)))"))
+                        .foundBySeed(3867),
                 new Mutation(
                         "a duplicate gets the result of an open step",
                         FALSE_RESULT,
