@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.FenceableLease.Access;
 import io.coordination.lock.internal.FenceableLease.Sharing;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -20,16 +21,22 @@ final class GrantUsers {
         latest.updateAndGet(earlier -> new User(lease, sharing, skipEnded(earlier)));
     }
 
-    /** Returns a new handle, or null if the grant is not kept for the calling thread. */
+    boolean includesCallingThread() {
+        User user = skipEnded(latest.get());
+        return user != null && user.sharing.access(true) != Access.NEVER;
+    }
+
+    /** Returns a new handle, or null if the calling thread may not enter now. */
     @Nullable
     Lease tryEnter(boolean isBlocking) {
         User seen = latest.get();
         User user = skipEnded(seen);
-        if (user == null || !user.sharing.allows(isBlocking)) {
+        if (user == null || user.sharing.access(isBlocking) != Access.NOW) {
             return null;
         }
         Lease entered = user.lease.reenter();
-        if (latest.compareAndSet(seen, new User(entered, any -> false, user))) {
+        Sharing inUse = blocks -> user.sharing.access(blocks) == Access.NEVER ? Access.NEVER : Access.LATER;
+        if (latest.compareAndSet(seen, new User(entered, inUse, user))) {
             return entered;
         }
         entered.close();

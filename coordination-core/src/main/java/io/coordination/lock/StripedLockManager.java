@@ -22,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -61,6 +63,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final PermitQueues permits;
 
     private final GuardedLeases guardedLeases;
+    private final AtomicBoolean hasSharedLeases = new AtomicBoolean();
     private final LeaseHandle.ManagerContext handleContext;
 
     private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
@@ -85,7 +88,7 @@ final class StripedLockManager implements DistributedLockManager {
                 time,
                 this::stripe,
                 frames,
-                new AtomicBoolean(),
+                hasSharedLeases,
                 new WorkListeners(builder.workListeners, builder.fencing, configured::needsFencingWarning, time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
@@ -141,18 +144,25 @@ final class StripedLockManager implements DistributedLockManager {
 
     /** Enters a lease that an operation keeps for the calling thread, or returns null if there is none. */
     private @Nullable Lease enterShared(Resource resource, int permits, boolean isBlocking) {
-        Lease entered = null;
-        for (int i = 0;
-                i < permits
-                        && entered == null
-                        && handleContext.hasSharedLeases().get();
-                i++) {
+        for (GrantUsers users : findUsers(resource, permits)) {
+            Lease entered = users.tryEnter(isBlocking);
+            if (entered != null) {
+                return entered;
+            }
+        }
+        return null;
+    }
+
+    private List<GrantUsers> findUsers(Resource resource, int permits) {
+        List<GrantUsers> found = new ArrayList<>(0);
+        for (int i = 0; i < permits && hasSharedLeases.get(); i++) {
             Resource candidate = permits == 1 ? resource : new Permit(resource, i, permits).resource();
             Grant grant = stripe(candidate).read(candidate, ResourceLock::held);
-            GrantUsers users = grant == null ? null : grant.users;
-            entered = users == null ? null : users.tryEnter(isBlocking);
+            if (grant != null && grant.users != null) {
+                found.add(grant.users);
+            }
         }
-        return entered;
+        return found;
     }
 
     private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
@@ -165,6 +175,9 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Lease leaseForCurrentThread(Waiter waiter, WaitOutcome outcome) {
+        if (outcome instanceof WaitOutcome.Entered entered) {
+            return entered.lease();
+        }
         LeaseHandle lease = toLeaseOrThrow(waiter, outcome);
         lease.assignToCallingThread();
         return lease;
@@ -326,7 +339,11 @@ final class StripedLockManager implements DistributedLockManager {
     private WaitOutcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
-
+            Lease entered = awaitTurn(waiter);
+            if (entered != null) {
+                cancelWait(waiter);
+                return new WaitOutcome.Entered(entered);
+            }
             if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
                 return guardedLeases.awaitOutcome(waiter, refuse);
             }
@@ -341,6 +358,23 @@ final class StripedLockManager implements DistributedLockManager {
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException("A wait must not complete exceptionally", unexpected);
         }
+    }
+
+    /** Enters a lease of the caller's saga or transaction once its other work has left it. No release would come. */
+    private @Nullable Lease awaitTurn(Waiter waiter) throws InterruptedException, ExecutionException {
+        int permits = waiter.options.permits();
+        while (!waiter.isDone()
+                && findUsers(waiter.resource, permits).stream().anyMatch(GrantUsers::includesCallingThread)) {
+            try {
+                waiter.get(2, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException stillWaiting) {
+                Lease entered = enterShared(waiter.resource, permits, true);
+                if (entered != null) {
+                    return entered;
+                }
+            }
+        }
+        return null;
     }
 
     private Waiter beginAcquisition(Resource resource, LockOptions options) {

@@ -3,6 +3,8 @@ package io.coordination.operation;
 import io.coordination.Transactions;
 import io.coordination.lock.Lease;
 import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.FenceableLease.Access;
+import io.coordination.lock.internal.FenceableLease.Sharing;
 import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.operation.internal.OperationTransactions;
 import java.lang.ref.WeakReference;
@@ -156,22 +158,23 @@ final class CallingThreadRegistry {
 
     /** Lets the rest of the call's saga or transaction enter the lease. */
     void shareLease(OperationTask call, Lease lease) {
-        FenceableLease.forEach(
-                lease,
-                handle ->
-                        handle.share(isBlocking -> stepLock.runLocked(() -> isKeptForCallingThread(call, isBlocking))));
+        Sharing sharing = isBlocking -> stepLock.runLocked(() -> accessOfCallingThread(call, isBlocking));
+        FenceableLease.forEach(lease, handle -> handle.share(sharing));
     }
 
     /** A request that does not block can wait for the end of the saga, unless the saga itself is reactive. */
-    private boolean isKeptForCallingThread(OperationTask call, boolean isBlocking) {
+    private Access accessOfCallingThread(OperationTask call, boolean isBlocking) {
         OperationTask keeper = call;
         while (keeper.report != null && keeper.outer != null) {
             keeper = keeper.outer;
         }
         OperationTask running = current.get();
         if (running != null && running.isWithin(keeper)) {
-            return isBlocking || keeper != call && running.operation.hasNonBlockingCaller();
+            return isBlocking || keeper != call && running.operation.hasNonBlockingCaller() ? Access.NOW : Access.NEVER;
         }
-        return isBlocking && keeper.awaitsTransaction && keeper.caller == findCaller();
+        if (keeper.caller != null && keeper.caller == findCaller()) {
+            return isBlocking && keeper.awaitsTransaction ? Access.NOW : Access.LATER;
+        }
+        return running != null && running.isWithin(keeper.outermostOperation()) ? Access.LATER : Access.NEVER;
     }
 }

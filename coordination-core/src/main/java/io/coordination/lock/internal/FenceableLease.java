@@ -48,11 +48,18 @@ public interface FenceableLease extends Lease {
 
     boolean isRetained();
 
-    /** Decides whether the calling thread may enter a lease instead of waiting for it. */
+    enum Access {
+        NOW,
+        /** Once other work of the same saga or transaction has left the lease. */
+        LATER,
+        NEVER
+    }
+
+    /** Decides when the calling thread may enter a lease instead of waiting for its release. */
     @FunctionalInterface
     interface Sharing {
         /** @param isBlocking false if the thread goes on without the lease */
-        boolean allows(boolean isBlocking);
+        Access access(boolean isBlocking);
     }
 
     /** Lets other callers enter this lease until it is closed, one at a time. */

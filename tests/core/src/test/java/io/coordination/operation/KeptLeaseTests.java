@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.test.VirtualTime;
+import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,10 +40,12 @@ class KeptLeaseTests {
     private final DistributedLockManager locks =
             new LockManagerBuilder().timeSource(time).scheduler(time).build();
     private final ExecutorService workers = Executors.newCachedThreadPool();
+    private final CallersTransaction transaction = new CallersTransaction();
     private final OperationsUnderTest ops = new OperationsUnderTest(
             time,
             new OperationExecutorBuilder()
                     .locks(locks)
+                    .surroundings(transaction)
                     .concurrency(3)
                     .workers(workers)
                     .defaultOptions(
@@ -99,6 +106,100 @@ class KeptLeaseTests {
         firstWork.complete("done");
 
         assertThat(saga.await()).isTrue();
+    }
+
+    @Test
+    void sagaEntersOnceItsRunningStepHasEnded() throws Exception {
+        ops.executor.execute(Operation.of("saga", context -> {
+            CompletableFuture<String> work = new CompletableFuture<>();
+            context.start(asyncStep(work));
+            return assertEntersAfter(() -> work.complete("done"));
+        }));
+
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void sagaEntersOnceItsOtherWorkHasLeft() throws Exception {
+        ops.executor.execute(Operation.of("saga", context -> {
+            context.execute(step("step", OPTIONS));
+            Lease ofOtherWork = locks.acquire(SEAT, OPTIONS);
+            return assertEntersAfter(ofOtherWork::close);
+        }));
+
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void transactionEntersOnceItsRunningOperationHasEnded() throws Exception {
+        transaction.commit(() -> {
+            CompletableFuture<String> work = new CompletableFuture<>();
+            ops.executor.start(asyncStep(work));
+            assertEntersAfter(() -> work.complete("done"));
+        });
+
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    private static Operation<String> asyncStep(CompletableFuture<String> work) {
+        return Operation.ofAsync("step", context -> work)
+                .withLock(SEAT, OPTIONS)
+                .withRollback(undone -> {});
+    }
+
+    /** Another thread runs the action as soon as this one waits for the lock. */
+    private boolean assertEntersAfter(Runnable action) throws InterruptedException {
+        CompletableFuture<Boolean> hasWaited = new CompletableFuture<>();
+        FencingToken kept = locks.status(SEAT).orElseThrow().held().token();
+        workers.execute(() -> {
+            while (!hasWaited.isDone() && locks.status(SEAT).orElseThrow().waiting() == 0) {
+                Thread.onSpinWait();
+            }
+            hasWaited.complete(true);
+            action.run();
+        });
+        try (Lease entered = locks.acquire(SEAT, OPTIONS)) {
+            hasWaited.complete(false);
+            assertThat(hasWaited).isCompletedWithValue(true);
+            assertThat(entered.token()).isEqualTo(kept);
+            assertThat(locks.status(SEAT).orElseThrow().waiting()).isZero();
+        }
+        return true;
+    }
+
+    /** The executor reads its clock in each step, so the clock can try the lock between all of them. */
+    @Test
+    void nobodyEntersBetweenTheEndOfTheTransactionAndTheRollback() throws Exception {
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        List<Boolean> entries = new CopyOnWriteArrayList<>();
+        TimeSource probing = () -> {
+            if (hasEnded.get() && ops.log.isEmpty()) {
+                entries.add(canEnter());
+            }
+            return time.now();
+        };
+        try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
+                .locks(locks)
+                .surroundings(transaction)
+                .timeSource(probing)
+                .scheduler(time)
+                .build()) {
+            transaction.rollBack(() -> {
+                executor.execute(step("step", OPTIONS));
+                hasEnded.set(true);
+            });
+        }
+
+        assertThat(ops.log).containsExactly("undo step");
+        assertThat(entries).containsOnly(false);
+    }
+
+    private boolean canEnter() {
+        try {
+            return locks.tryAcquire(SEAT, NO_WAIT).map(Lease::closeAndWait).isPresent();
+        } catch (InterruptedException interrupted) {
+            throw new AssertionError(interrupted);
+        }
     }
 
     @ParameterizedTest
