@@ -57,22 +57,18 @@ record DuplicateHandler(
             if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }
-            requireSameCaller(Objects.requireNonNull(earlierAttempt.step(earlierStepId)));
+            StoredStep earlier = Objects.requireNonNull(earlierAttempt.step(earlierStepId));
+            requireSameCaller(earlier);
             if (outcome == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
-                throw new DurableOperationException(
-                        DurableOperationException.Reason.OTHER_ARGUMENTS,
-                        "The id " + call.id() + " belongs to a call with other arguments."
-                                + " Pass the same arguments, or use a different id.",
-                        null);
+                throw refuse("with other arguments. Pass the same arguments, or use a different id.");
             }
             if (outcome == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(earlierStepId)) {
-                return readStoredResult(Objects.requireNonNull(earlierAttempt.step(earlierStepId))
-                        .end());
+                return readStoredResult(earlier.end());
             }
             AttemptInTransaction waiting =
                     components.owner().attemptsInTransactions.get(Intent.attemptIdOf(earlierStepId));
             if (waiting != null && waiting.transaction().isOpenOnCallingThread()) {
-                return readResultInTransaction(waiting, Objects.requireNonNull(earlierAttempt.step(earlierStepId)));
+                return readResultInTransaction(waiting, earlier);
             }
             if (!tryRecover(earlierAttempt)) {
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN
@@ -88,18 +84,17 @@ record DuplicateHandler(
 
     private void requireSameCaller(StoredStep earlier) {
         if (!arguments.mayGetResultOf(StoredValues.userOf(earlier))) {
-            throw new DurableOperationException(
-                    DurableOperationException.Reason.OTHER_ARGUMENTS,
-                    "The id " + call.id() + " belongs to a call of another user. Use a different id.",
-                    null);
+            throw refuse("of another user. Use a different id.");
         }
         if (arguments.caller().hasOtherTenantThan(StoredValues.tenantOf(earlier))) {
-            throw new DurableOperationException(
-                    DurableOperationException.Reason.OTHER_ARGUMENTS,
-                    "The id " + call.id() + " belongs to a call of another tenant."
-                            + " All tenants share the ids of operations, so include the tenant in the id.",
-                    null);
+            throw refuse(
+                    "of another tenant. All tenants share the ids of operations, so include the tenant in the id.");
         }
+    }
+
+    private DurableOperationException refuse(String difference) {
+        String message = "The id " + call.id() + " belongs to a call " + difference;
+        return new DurableOperationException(DurableOperationException.Reason.OTHER_ARGUMENTS, message, null);
     }
 
     /**

@@ -19,7 +19,13 @@ final class BlockingGroupAcquisition {
         RunningBody waitingThread = new RunningBody();
         GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waitingThread::interrupt);
         try {
-            acquireEach(group, acquirer, waitingThread);
+            try {
+                while (!group.isComplete()) {
+                    group.add(acquirer.acquire(group.nextResource(), group.nextOptions()));
+                }
+            } finally {
+                waitingThread.leave();
+            }
             return group.finish();
         } catch (InterruptedException interrupted) {
             LeaseLostException lost = group.leaseLoss();
@@ -37,17 +43,6 @@ final class BlockingGroupAcquisition {
                 throw group.translateFailure(notAcquired);
             }
             throw failure;
-        }
-    }
-
-    private static void acquireEach(GroupAcquisition group, Acquirer acquirer, RunningBody waitingThread)
-            throws InterruptedException {
-        try {
-            while (!group.isComplete()) {
-                group.add(acquirer.acquire(group.nextResource(), group.nextOptions()));
-            }
-        } finally {
-            waitingThread.leave();
         }
     }
 }

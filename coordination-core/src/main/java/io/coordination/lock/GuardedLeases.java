@@ -3,7 +3,6 @@ package io.coordination.lock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +26,12 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
     }
 
     /** Blocks until the waiter has an outcome. The guard may refuse the waiter in the meantime. */
-    WaitOutcome awaitOutcome(Waiter waiter, BiConsumer<Waiter, Refusal> refusalCallback)
-            throws InterruptedException, ExecutionException {
+    WaitOutcome awaitOutcome(Waiter waiter, Consumer<Refusal> refuse) throws InterruptedException, ExecutionException {
         if (guard == null || waiter.isDone() || !guard.isGuarded(waiter.resource.name())) {
             return waiter.get();
         }
-        Runnable endWait = guard.onWaitStarted(
-                reason -> refusalCallback.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
+        Runnable endWait =
+                guard.onWaitStarted(reason -> refuse.accept(Refusal.busy(null).withBottleneck(reason)));
         try {
             return waiter.get();
         } finally {

@@ -15,28 +15,19 @@ record Refusal(
         boolean isSingleAttempt)
         implements WaitOutcome {
 
-    static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null, null);
-    static final Refusal FULL = new Refusal(Reason.FULL, null, null, null, null);
-
-    Refusal(
-            Reason reason,
-            @Nullable String holder,
-            @Nullable Throwable cause,
-            @Nullable String bottleneck,
-            @Nullable Deadlock deadlock) {
-        this(reason, holder, cause, bottleneck, deadlock, false);
-    }
+    static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null, null, false);
+    static final Refusal FULL = new Refusal(Reason.FULL, null, null, null, null, false);
 
     static Refusal busy(@Nullable String holder) {
-        return new Refusal(Reason.BUSY, holder, null, null, null);
+        return new Refusal(Reason.BUSY, holder, null, null, null, false);
     }
 
     static Refusal deadlocked(Deadlock deadlock) {
-        return new Refusal(Reason.BUSY, null, null, null, deadlock);
+        return new Refusal(Reason.BUSY, null, null, null, deadlock, false);
     }
 
     static Refusal storeUnavailable(Throwable cause) {
-        return new Refusal(Reason.STORE_UNAVAILABLE, null, cause, null, null);
+        return new Refusal(Reason.STORE_UNAVAILABLE, null, cause, null, null, false);
     }
 
     /** @param value see {@link LeaseStore#bottleneck} */

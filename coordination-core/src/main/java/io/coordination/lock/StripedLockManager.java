@@ -25,7 +25,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -66,7 +65,6 @@ final class StripedLockManager implements DistributedLockManager {
     private final AtomicBoolean hasSharedLeases = new AtomicBoolean();
     private final LeaseHandle.ManagerContext handleContext;
 
-    private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final WakeUps.@Nullable Subscription wakeUps;
 
     StripedLockManager(LockManagerBuilder builder, LeaseStore store, Tickets tickets) {
@@ -116,30 +114,16 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Optional<Lease> tryAcquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease reentered = reenter(resource, options);
-        if (reentered != null) {
-            return Optional.of(prepareForWork(reentered));
-        }
-        Waiter waiter = beginAcquisition(resource, configured.resolve(resource, options));
-        WaitOutcome outcome = await(waiter);
-        if (outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY) {
-            return Optional.empty();
-        }
         try {
-            return Optional.of(prepareForWork(leaseForCurrentThread(waiter, outcome)));
+            return Optional.of(acquire(resource, options));
         } catch (LockNotAcquiredException refused) {
-            // The commit of an earlier holder may block the fence
+            // A fence may also be refused for another lock of this thread
             if (refused.reason() == LockNotAcquiredException.Reason.BUSY
                     && refused.resource().equals(resource)) {
                 return Optional.empty();
             }
             throw refused;
         }
-    }
-
-    private @Nullable Lease reenter(Resource resource, LockOptions options) {
-        Lease reentered = frames.reenter(resource);
-        return reentered == null ? enterShared(resource, options.permits(), true) : reentered;
     }
 
     /** Enters a lease that an operation keeps for the calling thread, or returns null if there is none. */
@@ -166,21 +150,9 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease reentered = reenter(resource, options);
-        if (reentered != null) {
-            return reentered;
-        }
-        Waiter waiter = beginAcquisition(resource, options);
-        return leaseForCurrentThread(waiter, await(waiter));
-    }
-
-    private Lease leaseForCurrentThread(Waiter waiter, WaitOutcome outcome) {
-        if (outcome instanceof WaitOutcome.Entered entered) {
-            return entered.lease();
-        }
-        LeaseHandle lease = toLeaseOrThrow(waiter, outcome);
-        lease.assignToCallingThread();
-        return lease;
+        Lease reentered = frames.reenter(resource);
+        Lease entered = reentered == null ? enterShared(resource, options.permits(), true) : reentered;
+        return entered == null ? await(beginAcquisition(resource, options)) : entered;
     }
 
     private Lease prepareForWork(Lease lease) throws InterruptedException {
@@ -335,28 +307,34 @@ final class StripedLockManager implements DistributedLockManager {
 
     // ---- waiting
 
-    @SuppressWarnings("try") // the registration variable exists only to be closed
-    private WaitOutcome await(Waiter waiter) throws InterruptedException {
+    private Lease await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
             Lease entered = awaitTurn(waiter);
             if (entered != null) {
                 cancelWait(waiter);
-                return new WaitOutcome.Entered(entered);
+                return entered;
             }
-            if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
-                return guardedLeases.awaitOutcome(waiter, refuse);
-            }
-            frames.publish();
-            try (var blocked = blockedHolders.add(
-                    waiter, PermitQueues.candidateResources(waiter), refusal -> refuse(waiter, refusal))) {
-                return guardedLeases.awaitOutcome(waiter, refuse);
-            }
+            LeaseHandle lease = toLeaseOrThrow(waiter, awaitOutcome(waiter));
+            lease.assignToCallingThread();
+            return lease;
         } catch (InterruptedException interrupted) {
             cancelWait(waiter);
             throw interrupted;
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException("A wait must not complete exceptionally", unexpected);
+        }
+    }
+
+    @SuppressWarnings("try") // the registration variable exists only to be closed
+    private WaitOutcome awaitOutcome(Waiter waiter) throws InterruptedException, ExecutionException {
+        Consumer<Refusal> refuse = refusal -> refuse(waiter, refusal);
+        if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
+            return guardedLeases.awaitOutcome(waiter, refuse);
+        }
+        frames.publish();
+        try (var blocked = blockedHolders.add(waiter, PermitQueues.candidateResources(waiter), refuse)) {
+            return guardedLeases.awaitOutcome(waiter, refuse);
         }
     }
 

@@ -50,16 +50,14 @@ class WaiterRequestTests extends ScriptedLockTestSupport {
         Throwable cause = new IllegalStateException("down");
         lock.acquire(NO_WAIT, HOLDER, now());
         lock.onAcquireResponse(takeSingle(Effect.Acquire.class).request(), new AcquireAnswer.Unknown(cause), now());
-        assertThat(takeSingle(Effect.Refuse.class).refusal())
-                .isEqualTo(new Refusal(LockNotAcquiredException.Reason.STORE_UNAVAILABLE, null, cause, null, null));
+        assertThat(takeSingle(Effect.Refuse.class).refusal()).isEqualTo(Refusal.storeUnavailable(cause));
 
         lock.acquire(NO_WAIT, HOLDER, now());
         lock.onAcquireResponse(
                 takeSingle(Effect.Acquire.class).request(),
                 new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"),
                 now());
-        assertThat(takeSingle(Effect.Refuse.class).refusal())
-                .isEqualTo(new Refusal(LockNotAcquiredException.Reason.BUSY, "them", null, null, null));
+        assertThat(takeSingle(Effect.Refuse.class).refusal()).isEqualTo(Refusal.busy("them"));
     }
 
     @Test

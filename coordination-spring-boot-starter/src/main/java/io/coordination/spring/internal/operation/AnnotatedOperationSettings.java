@@ -1,10 +1,7 @@
 package io.coordination.spring.internal.operation;
 
 import io.coordination.annotation.AtomicOperation;
-import io.coordination.operation.OnAbandoned;
 import io.coordination.operation.OperationOptions;
-import io.coordination.operation.Priority;
-import io.coordination.operation.WhenDuplicate;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import java.time.Duration;
 import java.util.Objects;
@@ -39,18 +36,15 @@ final class AnnotatedOperationSettings {
         readDuration("rollbackTimeout", annotation.rollbackTimeout(), OperationOptions::withRollbackTimeout);
         readNumber("retries", annotation.retries(), (o, value) -> o.withRetries(value, o.retryBackoff()));
         readNumber("rollbackAttempts", annotation.rollbackAttempts(), OperationOptions::withRollbackAttempts);
-        addOverride(
-                attributes.<Priority>readSingleValue("priority", annotation.priority()),
-                OperationOptions::withPriority);
-        addOverride(
-                attributes.<Boolean>readSingleValue("interrupt", annotation.interrupt()),
-                OperationOptions::withInterrupt);
-        addOverride(
-                attributes.<OnAbandoned>readSingleValue("onAbandoned", annotation.onAbandoned()),
-                OperationOptions::withOnAbandoned);
-        addOverride(
-                attributes.<WhenDuplicate>readSingleValue("whenDuplicate", annotation.whenDuplicate()),
-                OperationOptions::withWhenDuplicate);
+        readChoice("priority", annotation.priority(), OperationOptions::withPriority);
+        readChoice("interrupt", annotation.interrupt(), OperationOptions::withInterrupt);
+        readChoice("onAbandoned", annotation.onAbandoned(), OperationOptions::withOnAbandoned);
+        readChoice("whenDuplicate", annotation.whenDuplicate(), OperationOptions::withWhenDuplicate);
+    }
+
+    private <T> void readChoice(
+            String attribute, Object values, BiFunction<OperationOptions, T, OperationOptions> change) {
+        addOverride(attributes.<T>readSingleValue(attribute, values), change);
     }
 
     private void readLimit(
