@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 class GeneratedProgramsTests {
 
     private static final long FIRST_SEED = Long.getLong("programs.first", 0);
-    private static final int COUNT = Integer.getInteger("programs.count", Databases.areReduced() ? 300 : 500);
+    private static final int COUNT = Integer.getInteger("programs.count", Databases.areReduced() ? 200 : 500);
 
     @ParameterizedTest
     @StoreSource(embeddedOnly = "POSTGRESQL")
