@@ -34,11 +34,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -209,11 +211,8 @@ abstract class TimerCases {
                 IntStream.range(0, 130).mapToObj(number -> "locked " + number).toList();
         shop.inTransaction(() -> locked.forEach(id -> set(id, Duration.ZERO)));
 
-        // Above READ COMMITTED, MySQL also locks the end of each page in which an insert has found a duplicate
-        int isolation = server == Server.MYSQL
-                ? TransactionDefinition.ISOLATION_READ_COMMITTED
-                : TransactionDefinition.ISOLATION_DEFAULT;
-        shop.transaction(isolation).executeWithoutResult(status -> {
+        // Above READ COMMITTED, InnoDB also locks the end of a page that it splits. MySQL does so for a duplicate too.
+        shop.transaction(TransactionDefinition.ISOLATION_READ_COMMITTED).executeWithoutResult(status -> {
             locked.forEach(id -> assertThat(timers.cancel(TOPIC, id)).isTrue());
             locked.forEach(
                     id -> assertThat(timers.cancel(TOPIC, "missing " + id)).isFalse());
@@ -227,6 +226,23 @@ abstract class TimerCases {
 
         // In any order, because a query that overlaps the rollback skips only the first rows
         assertThat(fireAll()).hasSize(140).containsAll(locked);
+    }
+
+    @ParameterizedTest
+    @StoreSource({"POSTGRESQL", "MARIADB"})
+    void cancelLocksNoGap(Server server) {
+        use(server);
+        // All rows then fit into one page, which InnoDB neither splits nor merges
+        new JdbcTemplate(shop.bean(DataSource.class)).execute("truncate table coordination_outbox_timer");
+        set("pending", HOUR);
+
+        shop.transaction(TransactionDefinition.ISOLATION_REPEATABLE_READ).executeWithoutResult(status -> {
+            assertThat(timers.cancel(TOPIC, "pending")).isTrue();
+            assertThat(timers.cancel(TOPIC, "missing")).isFalse();
+            onOtherThread(() -> IntStream.range(0, 10).forEach(number -> set("other " + number, HOUR)));
+        });
+
+        assertThat(fireAll()).hasSize(10).allMatch(id -> id.startsWith("other"));
     }
 
     @ParameterizedTest
