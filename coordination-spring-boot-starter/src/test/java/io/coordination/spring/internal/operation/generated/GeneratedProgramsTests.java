@@ -33,8 +33,10 @@ import io.coordination.spring.internal.transaction.Shop.Access;
 import io.coordination.support.server.Databases;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.boot.logging.LoggingSystem;
 
 /**
  * Any nesting of operations, locks and transactions gives the result of the {@link Model}. The system properties
@@ -45,6 +47,14 @@ class GeneratedProgramsTests {
 
     private static final long FIRST_SEED = Long.getLong("programs.first", 0);
     private static final int COUNT = Integer.getInteger("programs.count", Databases.areReduced() ? 200 : 500);
+
+    /** Log levels belong to the JVM, and later tests read their warnings. */
+    @AfterEach
+    void restoreLogLevels() {
+        LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+        logging.setLogLevel("io.coordination", null);
+        logging.setLogLevel("org.springframework.transaction", null);
+    }
 
     @ParameterizedTest
     @StoreSource(embeddedOnly = "POSTGRESQL")
