@@ -60,11 +60,16 @@ abstract class IntrospectionRules {
         assertUsers(
                 ".*\\.(Proxy\\.newProxyInstance|ProxyFactory\\.|Enhancer\\.).*",
                 Map.of(
-                        "CachePostProcessor", "intercepts a cache manager without changing its type",
-                        "CacheBeanProxy", "does the same for a cache that is a bean",
+                        "CachePostProcessor",
+                        "intercepts a cache manager without changing its type",
+                        "CacheBeanProxy",
+                        "does the same for a cache that is a bean",
+                        "CommitErrors",
+                        "sees the error of a commit, for which Spring has no callback",
                         "R2dbcCommitCheck",
-                                "checks the lease before a reactive commit, for which Spring has no callback",
-                        "Boot3HealthIndicator", "implements an interface that only Spring Boot 3 has"));
+                        "checks the lease before a reactive commit, for which Spring has no callback",
+                        "Boot3HealthIndicator",
+                        "implements an interface that only Spring Boot 3 has"));
     }
 
     private static void assertUsers(String member, Map<String, String> reasons) {

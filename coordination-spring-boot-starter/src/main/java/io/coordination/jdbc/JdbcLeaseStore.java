@@ -120,7 +120,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public static void checkDatabase(Connection connection) throws SQLException {
-        Database.runOn(connection, jdbc -> jdbc.dialect().requireLockSupport(jdbc));
+        unwrapSqlException(() -> Database.callOnCallers(connection, jdbc -> {
+            jdbc.dialect().requireLockSupport(jdbc);
+            return jdbc;
+        }));
     }
 
     /**

@@ -17,10 +17,10 @@ import io.coordination.state.StoredState;
 import io.coordination.state.StoredState.Pending;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -28,6 +28,7 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.SqlParameterValue;
 
 /**
  * Stores shared states in a PostgreSQL, MariaDB, MySQL or H2 database. A change made within a transaction on this data
@@ -195,6 +196,12 @@ public final class JdbcStateStore implements SharedStateStore {
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) {
         try {
+            OtherDataSource joined = findJoined();
+            ThreadTransaction open =
+                    ignoresTransactions ? null : (joined == null ? transaction : joined.transaction()).find();
+            if (open != null) {
+                open.refuseReplay();
+            }
             return run((jdbc, name) -> write(jdbc, name, machine, key, expected, next) == 1);
         } catch (DataAccessException e) {
             if (SqlErrors.isLockConflict(e) && !isInTransaction()) {
@@ -210,14 +217,16 @@ public final class JdbcStateStore implements SharedStateStore {
         String now = tableFormat.dialect().now();
         String id = tableFormat.id(List.of(machine, key));
         Pending pending = next.pending();
-        List<@Nullable Object> values = new ArrayList<>(Arrays.asList(
+        List<Object> values = new ArrayList<>(List.of(
                 tableFormat.replaceUnsupportedCharacters(next.state()),
                 next.version(),
                 next.token(),
                 next.transition(),
                 next.stamp(),
                 next.definition(),
-                pending == null ? null : tableFormat.replaceUnsupportedCharacters(pending.to()),
+                // For a null without a type, Spring would ask the server, and ignore a lost connection
+                new SqlParameterValue(
+                        Types.VARCHAR, pending == null ? null : tableFormat.replaceUnsupportedCharacters(pending.to())),
                 pending == null ? 0 : Sql.toMicros(pending.left()),
                 id));
         if (expected.isEmpty()) {

@@ -61,7 +61,8 @@ public final class CallersTransaction {
 
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
     public <T> T runInside(Function<Session, T> statements) {
-        return database.inCallersTransaction(dataSource, statements);
+        return database.inCallersTransaction(
+                dataSource, jdbc -> statements.apply(jdbc.reportFailuresTo(ThreadTransaction::onStatementFailure)));
     }
 
     /** Sets a network timeout on the transaction's connection until it completes, unless the connection already has one. */
@@ -89,14 +90,6 @@ public final class CallersTransaction {
     /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
     public <T> T runOutside(Function<Session, T> statements) {
         return bypass.call(connection -> on(connection).call(jdbc -> {
-            jdbc.dialect().limitLockWait(jdbc);
-            return statements.apply(jdbc);
-        }));
-    }
-
-    /** Like {@link #runOutside}, in a transaction of their own. */
-    public <T> T runInOwnTransaction(Function<Session, T> statements) {
-        return bypass.call(connection -> on(connection).inOwnTransaction(jdbc -> {
             jdbc.dialect().limitLockWait(jdbc);
             return statements.apply(jdbc);
         }));

@@ -20,11 +20,11 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -130,30 +130,30 @@ public final class Database {
     /** Runs statements in a transaction that the driver begins, which works on any database. */
     public <T> T inOwnTransaction(Function<Session, T> statements) {
         TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(key));
-        return call(session -> Objects.requireNonNull(transaction.execute(status -> statements.apply(session))));
+        return call(session -> Objects.requireNonNull(transaction.execute(status -> {
+            ReplayCheck replay = ReplayCheck.start(session);
+            T result = statements.apply(session);
+            replay.requireSameSession(session);
+            return result;
+        })));
     }
 
     /** Runs statements once in the calling thread's transaction on the data source, with a temporary network timeout. */
-    <T> T inCallersTransaction(DataSource dataSource, Function<Session, T> statements) {
-        return Objects.requireNonNull(new JdbcTemplate(dataSource, true)
-                .execute((Connection connection) -> Timeouts.runWithTimeout(
-                        connection, () -> explained(new Session(dataSource, connection), statements))));
+    public <T> T inCallersTransaction(DataSource dataSource, Function<Session, T> statements) {
+        Connection connection = DataSourceUtils.getConnection(dataSource);
+        try {
+            return new Session(dataSource, connection).withTimeout(session -> explained(session, statements));
+        } finally {
+            DataSourceUtils.releaseConnection(connection, dataSource);
+        }
     }
 
-    /** Runs statements on a connection that belongs to the caller, with a temporary network timeout. */
-    public static void runOn(Connection connection, Consumer<Session> statements) throws SQLException {
-        Timeouts.runWithTimeout(
-                connection,
-                () -> withSession(new ThreadBoundDataSource(), connection, session -> {
-                    statements.accept(session);
-                    return session;
-                }));
-    }
-
-    /** Like {@link #runOn}. The timeout of the caller's transaction does not apply, as it does not to a commit. */
+    /**
+     * Runs statements on a connection that belongs to the caller, with a temporary network timeout. The timeout of the
+     * caller's transaction does not apply, as it does not to a commit.
+     */
     public static <T> T callOnCallers(Connection connection, Function<Session, T> statements) {
-        return callWithoutTimeout(
-                connection, jdbc -> jdbc.ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(jdbc))));
+        return callWithoutTimeout(connection, session -> session.withTimeout(statements));
     }
 
     /** Like {@link #callOnCallers}, without a network timeout of the starter. */

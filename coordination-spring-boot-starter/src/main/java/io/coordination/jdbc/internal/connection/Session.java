@@ -7,8 +7,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Runs statements on one connection. Valid only during the call of {@link Database} that has provided it. */
@@ -16,6 +19,7 @@ public final class Session extends JdbcTemplate {
 
     private final Connection connection;
     private @Nullable Dialect dialect;
+    private BiConsumer<Connection, SQLException> failureListener = (failed, failure) -> {};
 
     /** @param dataSource provides this connection on the calling thread */
     Session(DataSource dataSource, Connection connection) {
@@ -34,6 +38,23 @@ public final class Session extends JdbcTemplate {
     @Override
     protected Connection createConnectionProxy(Connection target) {
         return getQueryTimeout() < 0 ? target : super.createConnectionProxy(target);
+    }
+
+    /** Passes each failure of a statement to the listener, even one that a caller catches. */
+    public Session reportFailuresTo(BiConsumer<Connection, SQLException> listener) {
+        failureListener = listener;
+        return this;
+    }
+
+    @Override
+    protected DataAccessException translateException(String task, @Nullable String sql, SQLException failure) {
+        failureListener.accept(connection, failure);
+        return super.translateException(task, sql, failure);
+    }
+
+    /** Runs statements with a temporary network timeout, unless the connection has one. */
+    <T> T withTimeout(Function<Session, T> statements) {
+        return ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(this)));
     }
 
     /** Returns the connection, which the caller must not close. */

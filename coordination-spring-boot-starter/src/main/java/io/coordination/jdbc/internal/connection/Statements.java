@@ -40,6 +40,11 @@ public final class Statements {
      */
     private List<String> settings = List.of();
 
+    /** Null outside {@link #runInTransaction}. */
+    private @Nullable ReplayCheck replay;
+
+    private boolean hasSent;
+
     public Statements(Session jdbc) {
         this.jdbc = jdbc;
         this.dialect = jdbc.dialect();
@@ -50,18 +55,29 @@ public final class Statements {
     public static <T> T runInTransaction(
             Session jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
+        statements.replay = ReplayCheck.start(jdbc);
         List<String> idleLimit = statements.dialect.idleLimitStatements(jdbc);
         try {
             idleLimit.stream().limit(1).forEach(sql -> statements.execute(new Sql(sql)));
             begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
             T result = body.apply(statements);
-            statements.execute(new Sql("commit"));
+            statements.commit();
             idleLimit.stream().skip(1).forEach(sql -> statements.execute(new Sql(sql)));
             statements.send();
             return result;
         } catch (RuntimeException | Error failure) {
             rollBack(jdbc, failure);
             throw failure;
+        }
+    }
+
+    /** Adds a commit. A transaction of one round trip may be replayed, because none of its results has been used. */
+    public void commit() {
+        if (replay != null && replay.query() != null && hasSent) {
+            replay.requireSameSession(flush());
+            jdbc.execute("commit");
+        } else {
+            execute(new Sql("commit"));
         }
     }
 
@@ -172,6 +188,7 @@ public final class Statements {
     private void sendPending() {
         List<PendingStatement> batch = List.copyOf(pending);
         pending.clear();
+        hasSent = true;
         Sql joined = new Sql("").addEach(batch, "; ", PendingStatement::sql);
         jdbc.execute(joined.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);

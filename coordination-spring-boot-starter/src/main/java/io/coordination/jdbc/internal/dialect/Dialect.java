@@ -117,7 +117,12 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     }
 
     /** Finds out what a new dedicated connection supports. */
-    default void inspectDedicatedConnection(Connection connection) {}
+    default void inspectDedicatedConnection(Connection connection) throws SQLException {}
+
+    /** Returns a query that identifies the session if the driver replays transactions, and otherwise null. */
+    default @Nullable String sessionQueryIfReplaying(Connection connection) throws SQLException {
+        return null;
+    }
 
     /** Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
      * the grants set it themselves.

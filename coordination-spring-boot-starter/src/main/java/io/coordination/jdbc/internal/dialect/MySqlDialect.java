@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -73,7 +74,7 @@ public record MySqlDialect() implements Dialect {
 
     /** The URL, the pool's properties or a proxy may forbid several statements at once. */
     @Override
-    public void inspectDedicatedConnection(Connection connection) {
+    public void inspectDedicatedConnection(Connection connection) throws SQLException {
         DEDICATED.put(connection, false);
         try (PreparedStatement probe = connection.prepareStatement("do ?; select ?")) {
             probe.setInt(1, 1);
@@ -82,8 +83,19 @@ public record MySqlDialect() implements Dialect {
                 DEDICATED.put(connection, true);
             }
         } catch (SQLException refused) {
+            if (SqlErrors.isConnectionFailure(refused)) {
+                throw refused;
+            }
             log.debug("A dedicated connection sends its statements one at a time", refused);
         }
+    }
+
+    /** The driver also lists the settings from its properties in the URL. */
+    @Override
+    public @Nullable String sessionQueryIfReplaying(Connection connection) throws SQLException {
+        return String.valueOf(connection.getMetaData().getURL()).contains("transactionReplay=true")
+                ? "select concat(connection_id(), ' ', (" + serverIdentityQuery() + "))"
+                : null;
     }
 
     @Override

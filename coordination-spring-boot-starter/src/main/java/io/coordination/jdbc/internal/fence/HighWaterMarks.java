@@ -147,6 +147,7 @@ public final class HighWaterMarks {
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
+            open.refuseReplay();
             String table = run(tableName);
             HighWaterMarkUpdate update = run(jdbc -> format(jdbc, table)
                     .toUpdate(table, layout.keys(), key, layout.number(), number, layout.comparison()));

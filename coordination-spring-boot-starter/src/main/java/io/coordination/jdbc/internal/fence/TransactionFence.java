@@ -348,6 +348,7 @@ public final class TransactionFence {
         if (transaction.isAborted()) {
             throw new TransactionAbortedException(transaction.name());
         }
+        transaction.refuseReplay();
         call(jdbc -> {
             Access access = access(jdbc);
             if (access == Access.NONE && !jdbc.url().equals(preparedUrl)) {
@@ -379,6 +380,6 @@ public final class TransactionFence {
     }
 
     private <T> T call(Function<Session, T> statements) {
-        return Database.callOnCallers(connection.get(), statements);
+        return connection.call(statements);
     }
 }

@@ -68,7 +68,7 @@ public final class JdbcDeliveries implements Deliveries {
             Function<KeyTransaction, T> action) {
         return tables.inTransaction(Commit.DURABLE, statements -> {
             IntSupplier count = new Sequencer(tables).assignPositions(statements, listener.topic(), maximum);
-            statements.execute(new Sql("commit"));
+            statements.commit();
             statements.whenSent(() -> onAssigned.accept(count.getAsInt()));
             statements.dialect.beginStatements(Commit.MAY_BE_LOST).forEach(sql -> statements.execute(new Sql(sql)));
             return action.apply(new JdbcKeyTransaction(tables, statements, listener));
@@ -103,6 +103,7 @@ public final class JdbcDeliveries implements Deliveries {
                                 requireTransaction(listener).watch();
                                 transaction.setTimeoutUntilCompletion(timeout.plus(COMMIT_ALLOWANCE));
                                 callListener.run();
+                                transaction.require().refuseReplay();
                                 return transaction.runInside(jdbc -> {
                                     transaction.deleteRowLast(
                                             jdbc,

@@ -56,6 +56,7 @@ public record JournalTransaction(
     @Override
     public boolean end(End end) {
         transaction.watch();
+        transaction.refuseReplay();
         return statements.runInside(jdbc -> inserts.insertEndInTransaction(jdbc, end));
     }
 

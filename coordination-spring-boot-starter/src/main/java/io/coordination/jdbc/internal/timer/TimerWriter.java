@@ -3,16 +3,17 @@ package io.coordination.jdbc.internal.timer;
 import io.coordination.channel.Body;
 import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.OutboxKeys;
 import io.coordination.jdbc.internal.message.OutboxWriter;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerStore;
 import io.coordination.work.internal.Headers;
+import java.util.List;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
@@ -39,7 +40,7 @@ final class TimerWriter {
 
     /** @param label the id in characters that the table can store */
     void set(TimerName name, String label, DueTime due, Body payload, Headers headers) {
-        requireWritable(name);
+        prepare(name);
         transaction.run(jdbc -> {
             Row row = new Row(jdbc, name);
             Sql dueAt = due instanceof DueTime.After
@@ -57,15 +58,13 @@ final class TimerWriter {
                                     storedPayload)
                             .add(dueAt));
         });
-        watchTransaction();
     }
 
     boolean cancel(TimerName name) {
-        boolean wasPending = requireWritable(name)
+        return prepare(name)
                 ? transaction.runInside(jdbc -> cancel(new Row(jdbc, name)))
-                : transaction.runInOwnTransaction(jdbc -> cancel(new Row(jdbc, name)));
-        watchTransaction();
-        return wasPending;
+                : transaction.runOutside(jdbc -> Statements.runInTransaction(
+                        jdbc, dialect -> List.of("begin"), begun -> cancel(new Row(begun.flush(), name))));
     }
 
     private static boolean cancel(Row row) {
@@ -79,20 +78,20 @@ final class TimerWriter {
         return existed;
     }
 
-    private boolean requireWritable(TimerName name) {
-        return outbox.requireWritable(reason -> describeRefusal(name) + reason + ". Set or cancel it");
+    /** Returns whether the calling thread has a transaction, and throws an exception if that cannot change the timer. */
+    private boolean prepare(TimerName name) {
+        boolean isInTransaction =
+                outbox.requireWritable(reason -> describeRefusal(name) + reason + ". Set or cancel it");
+        if (isInTransaction) {
+            // If the database rolls back on its own and the caller continues, the rest must not commit
+            transaction.require().watch();
+            transaction.require().refuseReplay();
+        }
+        return isInTransaction;
     }
 
     private static String describeRefusal(TimerName name) {
         return "The " + name + " cannot be changed: ";
-    }
-
-    /** If the database rolls back on its own and the caller continues, the rest must not commit. */
-    private void watchTransaction() {
-        ThreadTransaction open = transaction.find();
-        if (open != null) {
-            open.watch();
-        }
     }
 
     /**

@@ -5,7 +5,9 @@ import static io.coordination.jdbc.internal.transaction.OptionalLibraries.HAS_JD
 import static io.coordination.jdbc.internal.transaction.OptionalLibraries.HAS_JPA;
 
 import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.internal.connection.ReplayCheck;
 import io.coordination.jdbc.internal.dialect.TransactionState;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -53,6 +55,9 @@ public final class ThreadTransaction {
 
         /** Whether the tracker is sure to be told of the end, because no other listener can throw before it. */
         boolean isOnlyListener();
+
+        /** Makes the manager report the error of its next commit. */
+        void observeCommitErrors();
     }
 
     private enum Phase {
@@ -98,6 +103,7 @@ public final class ThreadTransaction {
 
     private @Nullable LastStatements last;
 
+    private @Nullable ReplayCheck replay;
     private volatile boolean isVerified;
 
     /** The reason why the transaction must not commit, which its caller has yet to receive. */
@@ -324,6 +330,26 @@ public final class ThreadTransaction {
         rowLockChecks.put(row, check);
     }
 
+    /** Makes the commit fail if the driver replays the transaction. Must precede each statement whose result matters. */
+    public void refuseReplay() {
+        if (replay == null && connection != null) {
+            replay = connection.call(ReplayCheck::start);
+        }
+    }
+
+    /**
+     * Must be told of each failure of the starter's statements on a caller's connection. A driver may reconnect and go
+     * on in a new transaction, so the one that has lost its connection must not commit, whoever catches the failure.
+     */
+    public static void onStatementFailure(Connection failed, Throwable failure) {
+        for (ThreadTransaction owner = current(); owner != null; owner = owner.outer) {
+            TransactionConnection own = owner.isOpen() ? owner.connection : null;
+            if (own != null && !own.isUnused() && own.get().equals(failed)) {
+                own.onFailure(failure);
+            }
+        }
+    }
+
     /** Returns false if {@linkplain #watch() watching} cannot notice a rollback, as with JTA or an unknown database. */
     public boolean noticesRollbacks() {
         return connection != null && rollbackWatch.isReliable();
@@ -412,6 +438,7 @@ public final class ThreadTransaction {
     }
 
     private void verifyAndSend() {
+        requireConnection();
         TransactionState state = rollbackWatch.check();
         if (state == TransactionState.ROLLED_BACK || isReadOnly && isWatchedEvenIfReadOnly && isAborted()) {
             throw new TransactionAbortedException(name);
@@ -423,6 +450,18 @@ public final class ThreadTransaction {
         for (int i = 0; i < commitActions.size(); i++) {
             commitActions.get(i).run();
         }
+        requireConnection();
+        ReplayCheck started = replay;
+        if (started != null && started.query() != null) {
+            Objects.requireNonNull(connection).call(jdbc -> {
+                started.requireSameSession(jdbc);
+                return jdbc;
+            });
+        }
+        // Only the features that keep something for this transaction need its outcome
+        if (tracker != null && !attributes.isEmpty()) {
+            tracker.observeCommitErrors();
+        }
         isVerified = rollbackWatch.isReliable();
         commit.markSent();
         LastStatements statements = last;
@@ -433,6 +472,12 @@ public final class ThreadTransaction {
                 commit.onFailure(reason);
                 throw statements.onFailure().apply(reason);
             }
+        }
+    }
+
+    private void requireConnection() {
+        if (connection != null && connection.loss != null) {
+            throw new TransactionAbortedException(name, connection.loss);
         }
     }
 

@@ -5,7 +5,6 @@ import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
-import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.runtime.internal.WarningLimit;
@@ -47,6 +46,10 @@ public final class TransactionConnection {
     private final long createdAt = System.nanoTime();
 
     private @Nullable RollbackBehavior behavior;
+
+    /** The failure with which a statement of the starter has lost this connection. */
+    @Nullable
+    Throwable loss;
 
     private TransactionConnection(ConnectionHolder holder, @Nullable HibernateTransaction hibernate) {
         this.hibernate = hibernate;
@@ -131,10 +134,22 @@ public final class TransactionConnection {
         return Duration.ofNanos(System.nanoTime() - createdAt);
     }
 
+    /** Runs statements of the starter. If one loses the connection, the transaction does not commit. */
+    public <T> T call(Function<Session, T> statements) {
+        return Database.callOnCallers(
+                get(), jdbc -> statements.apply(jdbc.reportFailuresTo((failed, failure) -> onFailure(failure))));
+    }
+
+    void onFailure(Throwable failure) {
+        if (SqlErrors.isConnectionFailure(failure)) {
+            loss = failure;
+        }
+    }
+
     /** Runs reads. On PostgreSQL, a transaction that had run no statement is left without a snapshot. */
     public <T> T callUnnoticed(Function<Session, T> reads) {
         boolean wasEmpty = isEmptyOnPostgres();
-        T result = Database.callOnCallers(get(), reads);
+        T result = call(reads);
         return !wasEmpty || isEmptyOnPostgres()
                 ? result
                 : ask(connection -> {
@@ -156,14 +171,12 @@ public final class TransactionConnection {
             return Optional.of(
                     isUnused() || isEmptyOnPostgres()
                             ? ""
-                            : Database.callOnCallers(
-                                    get(),
-                                    jdbc -> String.join(
-                                            " ",
-                                            jdbc.query(
-                                                    jdbc.dialect().writeCountersQuery(),
-                                                    (row, index) -> row.getString(
-                                                            row.getMetaData().getColumnCount())))));
+                            : call(jdbc -> String.join(
+                                    " ",
+                                    jdbc.query(
+                                            jdbc.dialect().writeCountersQuery(),
+                                            (row, index) -> row.getString(
+                                                    row.getMetaData().getColumnCount())))));
         } catch (RuntimeException failure) {
             log.debug("Could not find out whether a transaction has written", failure);
             return Optional.empty();
@@ -204,6 +217,7 @@ public final class TransactionConnection {
             ConnectionCallback<TransactionState> check = behavior().leaveMarker(get());
             return check == null ? null : () -> ask(check);
         } catch (SQLException failure) {
+            onFailure(failure);
             if (!SqlErrors.isConnectionFailure(failure) && WARNING.once()) {
                 log.warn(
                         "A savepoint could not be set, so the starter cannot notice if the database rolls back this"
@@ -224,7 +238,7 @@ public final class TransactionConnection {
         Database.callWithoutTimeout(get(), jdbc -> {
             Statements statements = new Statements(jdbc);
             last.accept(statements);
-            statements.execute(new Sql("commit"));
+            statements.commit();
             return statements.flush();
         });
     }
@@ -233,6 +247,7 @@ public final class TransactionConnection {
         try {
             return Objects.requireNonNull(question.doInConnection(get()));
         } catch (SQLException failure) {
+            onFailure(failure);
             String task = "Completing the transaction";
             DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, failure);
             throw translated == null ? new UncategorizedSQLException(task, null, failure) : translated;

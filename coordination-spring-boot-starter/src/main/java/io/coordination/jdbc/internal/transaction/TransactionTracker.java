@@ -44,7 +44,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
 
     /** Returns the manager's tracker, after making it the last listener. Creates it if the manager has none. */
     public static TransactionTracker attachTo(ConfigurableTransactionManager manager) {
-        CommitErrors.observe(manager);
+
         // Copy the list, because transactions may be running
         List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
         TransactionTracker tracker = listeners.stream()
@@ -85,6 +85,11 @@ public final class TransactionTracker implements TransactionExecutionListener, T
     @Override
     public boolean isOnlyListener() {
         return manager != null && manager.getTransactionExecutionListeners().size() == 1;
+    }
+
+    @Override
+    public void observeCommitErrors() {
+        CommitErrors.observe(manager);
     }
 
     private boolean isLastListener() {

@@ -2,6 +2,7 @@ package io.coordination.spring.internal.jpa;
 
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.IsolationLevels;
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Borrows a session's connection so that re-reading does not need a second one. A read that fails there neither reaches
- * the caller nor aborts its transaction.
+ * Borrows a session's connection so that re-reading does not need a second one. A read that fails there neither reaches the caller nor aborts its transaction, unless it has lost the connection.
  */
 final class SessionConnections {
 
@@ -36,11 +36,12 @@ final class SessionConnections {
             try {
                 read.run();
             } catch (RuntimeException failure) {
+                ThreadTransaction.onStatementFailure(connection, failure);
                 onFailure.accept(failure);
                 try {
                     recovery.makeUsable(failure);
                 } catch (SQLException brokenConnection) {
-                    // The caller's next statement reports this
+                    ThreadTransaction.onStatementFailure(connection, brokenConnection);
                     failure.addSuppressed(brokenConnection);
                 }
             }
@@ -55,9 +56,9 @@ final class SessionConnections {
 
     /** @param onUnusable is told why no read is possible, unless the reads have run */
     static void read(SessionImplementor session, Consumer<Reader> reads, Consumer<@Nullable Exception> onUnusable) {
+        Connection connection = null;
         try {
-            Connection connection =
-                    session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
+            connection = connectionOf(session);
             if (isOutsideTransaction(session)
                     && (!connection.getAutoCommit() || needsTransaction(session.getFactory()))) {
                 readInNewTransaction(connection, reads);
@@ -66,9 +67,7 @@ final class SessionConnections {
                 // Under SERIALIZABLE, it would lock rows.
                 onUnusable.accept(null);
             } else if (dialect(session) instanceof PostgreSQLDialect && !connection.getAutoCommit()) {
-                Savepoint savepoint = connection.setSavepoint();
-                reads.accept(new Reader(connection, failure -> connection.rollback(savepoint)));
-                connection.releaseSavepoint(savepoint);
+                readInSavepoint(connection, reads);
             } else {
                 boolean isInTransaction = !connection.getAutoCommit();
                 reads.accept(new Reader(connection, failure -> {
@@ -80,6 +79,9 @@ final class SessionConnections {
         } catch (TransactionLostException lost) {
             throw session.getExceptionConverter().convert(lost.failure);
         } catch (SQLException | JDBCException failure) {
+            if (connection != null) {
+                ThreadTransaction.onStatementFailure(connection, failure);
+            }
             onUnusable.accept(failure);
         } finally {
             // Returns the connection to the pool, unless the session is configured to keep it
@@ -111,9 +113,8 @@ final class SessionConnections {
      * @return false if such a transaction may still be open
      */
     static boolean endImplicitTransaction(SessionImplementor session) {
+        Connection connection = connectionOf(session);
         try {
-            Connection connection =
-                    session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
             if (connection.getAutoCommit()) {
                 return true;
             }
@@ -132,14 +133,18 @@ final class SessionConnections {
         if (isOutsideTransaction(session)) {
             return false;
         }
+        Connection connection = connectionOf(session);
         try {
-            Connection connection =
-                    session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
             return !connection.getAutoCommit()
                     && IsolationLevels.of(session.getFactory(), connection) >= Connection.TRANSACTION_REPEATABLE_READ;
         } catch (SQLException brokenConnection) {
+            ThreadTransaction.onStatementFailure(connection, brokenConnection);
             return true;
         }
+    }
+
+    private static Connection connectionOf(SessionImplementor session) {
+        return session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
     }
 
     static boolean isMySql(SessionImplementor session) {
@@ -173,6 +178,12 @@ final class SessionConnections {
                 .getLogicalConnection()
                 .getResourceRegistry()
                 .hasRegisteredResources();
+    }
+
+    private static void readInSavepoint(Connection connection, Consumer<Reader> reads) throws SQLException {
+        Savepoint savepoint = connection.setSavepoint();
+        reads.accept(new Reader(connection, failure -> connection.rollback(savepoint)));
+        connection.releaseSavepoint(savepoint);
     }
 
     private static void readInNewTransaction(Connection connection, Consumer<Reader> reads) throws SQLException {

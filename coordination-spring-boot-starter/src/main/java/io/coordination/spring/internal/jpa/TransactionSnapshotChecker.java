@@ -62,7 +62,7 @@ public final class TransactionSnapshotChecker implements LockedWorkListener {
                     lease,
                     isolation == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE READ");
         } catch (SQLException failure) {
-            // The caller's next statement reports a broken connection or transaction
+            ThreadTransaction.onStatementFailure(connection, failure);
             log.debug(
                     "Cannot determine the isolation level of the transaction around the lock {}",
                     lease.resource(),

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -100,9 +99,7 @@ class ReplacedPoolTests {
     }
 
     private static String prefixOn(Connection caller, TableLocation location) throws SQLException {
-        AtomicReference<String> prefix = new AtomicReference<>();
-        Database.runOn(caller, session -> prefix.set(location.requirePrefix(session, "")));
-        return String.valueOf(prefix.get());
+        return Database.callOnCallers(caller, session -> location.requirePrefix(session, ""));
     }
 
     private static String prefixOn(DataSource dataSource, TableLocation location) throws SQLException {

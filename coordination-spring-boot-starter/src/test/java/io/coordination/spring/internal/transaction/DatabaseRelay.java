@@ -7,30 +7,41 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
-/** A TCP relay that records the round trips to a database, and can lose a reply. All that a client sends before it gets an answer is one request. */
+/**
+ * A TCP relay that records the round trips to a database, and can cut a connection. All that a client sends before it
+ * gets an answer is one request.
+ */
 public final class DatabaseRelay implements AutoCloseable {
-
-    private static final Pattern COMMIT = Pattern.compile("(?i)(?<![_a-z])commit\\b");
 
     /** @param text the first chunk */
     public record Request(int connection, String text) {}
 
+    enum Loss {
+        REQUEST,
+        REPLY
+    }
+
+    /** @param meanwhile runs after the server has lost the connection, and before the client does */
+    private record Cut(Loss loss, Predicate<String> isChosen, Runnable meanwhile) {}
+
+    private static final Cut NONE = new Cut(Loss.REQUEST, request -> false, () -> {});
+
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<Request> requests = new CopyOnWriteArrayList<>();
-    private final AtomicReference<@Nullable String> trigger = new AtomicReference<>();
-    private final AtomicInteger lostReplies = new AtomicInteger();
+    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+    private volatile Cut cut = NONE;
 
     public final String url;
 
@@ -51,48 +62,64 @@ public final class DatabaseRelay implements AutoCloseable {
         return List.copyOf(requests);
     }
 
-    /** Closes the first connection that sends this text, in place of the reply to its next commit. */
-    void loseReplyToCommitAfter(String text) {
-        trigger.set(text);
+    /** Closes the connection of each request that the predicate chooses, until {@link #stopCutting}. */
+    void cut(Loss loss, Predicate<String> isChosen, Runnable meanwhile) {
+        requests.clear();
+        cut = new Cut(loss, isChosen, meanwhile);
     }
 
-    int lostReplies() {
-        return lostReplies.get();
+    void stopCutting() {
+        cut = NONE;
     }
 
     private void join(Socket client, Socket server) {
         AtomicBoolean isAnswered = new AtomicBoolean(true);
-        AtomicBoolean isChosen = new AtomicBoolean();
-        AtomicBoolean losesReply = new AtomicBoolean();
-        copy(client, server, text -> {
+        AtomicReference<Cut> chosen = new AtomicReference<>(NONE);
+        Predicate<Loss> survives = loss -> {
+            Cut due = Objects.requireNonNull(chosen.get());
+            return due.equals(NONE) || due.loss() != loss;
+        };
+        Line line = new Line(client, server, SingletonSupplier.of(() -> {
+            Objects.requireNonNull(chosen.get()).meanwhile().run();
+            return true;
+        }));
+        copy(line, client, server, text -> {
             if (isAnswered.getAndSet(false)) {
                 requests.add(new Request(client.getPort(), text));
+                Cut armed = cut;
+                if (armed.isChosen().test(text)) {
+                    chosen.set(armed);
+                }
             }
-            String awaited = trigger.get();
-            if (awaited != null && text.contains(awaited) && trigger.compareAndSet(awaited, null)) {
-                isChosen.set(true);
-            }
-            losesReply.compareAndSet(
-                    false, isChosen.get() && COMMIT.matcher(text).find());
+            return survives.test(Loss.REQUEST);
         });
-        copy(server, client, text -> {
+        copy(line, server, client, text -> {
             isAnswered.set(true);
-            if (losesReply.get()) {
-                lostReplies.incrementAndGet();
-                throw new IllegalStateException("The reply is lost.");
-            }
+            return survives.test(Loss.REPLY);
         });
     }
 
-    private void copy(Socket from, Socket to, Consumer<String> observer) {
+    /** @param between runs once, and blocks other callers until it has returned */
+    private record Line(Socket client, Socket server, Supplier<?> between) implements AutoCloseable {
+
+        @Override
+        public void close() throws IOException {
+            try (client) {
+                server.close();
+                between.get();
+            }
+        }
+    }
+
+    private void copy(Line line, Socket from, Socket to, Predicate<String> isForwarded) {
         Object unused = threads.submit(() -> {
-            try (from;
-                    to) {
+            try (line) {
                 to.setTcpNoDelay(true);
                 byte[] buffer = new byte[65_536];
                 InputStream in = from.getInputStream();
-                for (int size = in.read(buffer); size > 0; size = in.read(buffer)) {
-                    observer.accept(new String(buffer, 0, size, StandardCharsets.ISO_8859_1));
+                for (int size = in.read(buffer);
+                        size > 0 && isForwarded.test(new String(buffer, 0, size, StandardCharsets.ISO_8859_1));
+                        size = in.read(buffer)) {
                     to.getOutputStream().write(buffer, 0, size);
                 }
                 return true;

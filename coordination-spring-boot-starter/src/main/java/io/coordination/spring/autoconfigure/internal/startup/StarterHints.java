@@ -128,7 +128,13 @@ public final class StarterHints implements RuntimeHintsRegistrar {
         ValueHints.registerFields(SimpleKey.class, hints.reflection());
         // The names of the properties are read from the fields
         ValueHints.registerFields(CoordinationProperties.class, hints.reflection());
-        hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(CacheManager.class));
+        Stream.of(
+                        CacheManager.class.getName(),
+                        "org.springframework.jdbc.support.SQLExceptionTranslator",
+                        "org.springframework.orm.jpa.JpaDialect")
+                .filter(name -> ClassUtils.isPresent(name, classLoader))
+                .map(name -> AopProxyUtils.completeJdkProxyInterfaces(ClassUtils.resolveClassName(name, classLoader)))
+                .forEach(hints.proxies()::registerJdkProxy);
         hints.reflection()
                 .registerTypeIfPresent(
                         classLoader,
