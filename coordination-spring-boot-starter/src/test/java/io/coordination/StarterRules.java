@@ -185,6 +185,14 @@ abstract class StarterRules {
     }
 
     @Test
+    void jdbcPackagesAreFreeOfCycles() {
+        slices().matching("io.coordination.jdbc.internal.(*)")
+                .should()
+                .beFreeOfCycles()
+                .check(STARTER);
+    }
+
+    @Test
     void featuresKnowNoConfigurationClass() {
         noClasses()
                 .that()

@@ -2,7 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.Internal;
 import io.coordination.jdbc.internal.connection.OwnConnections;
-import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.connection.Priority;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /**
- * Connections for locks that bypass the application's pool, which may be exhausted. {@link JdbcLeaseStore}, {@link JdbcRegistry}, {@link TableMailbox} and {@link PostgresWakeUps} share three connections. {@link #getConnection()} opens an additional connection for listening. {@link OwnConnections} has the rules.
+ * Connections for locks that bypass the application's pool, which may be exhausted. {@link JdbcLeaseStore}, {@link JdbcRegistry}, {@link TableMailbox} and {@link PostgresWakeUps} share them. {@link #getConnection()} opens an additional connection for listening. {@link OwnConnections} has the rules.
  *
  * <p>This class is thread-safe.
  *
@@ -24,7 +24,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final DataSource applicationDataSource;
-    private final OwnConnections connections;
+    private final OwnConnections.Share connections;
 
     /** Creates an instance without opening any connections. */
     public DedicatedConnections(DataSource applicationDataSource, LockTable table) {
@@ -42,11 +42,12 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     /** @param onFallback receives the reason when the data source itself is used for the first time */
     public DedicatedConnections(DataSource applicationDataSource, LockTable table, Consumer<String> onFallback) {
         this.applicationDataSource = applicationDataSource;
-        this.connections =
-                new OwnConnections(applicationDataSource, table.name(), Dialect::idleTransactionTimeout, onFallback);
+        this.connections = OwnConnections.of(applicationDataSource)
+                .share(Priority.LOCK, table.name(), onFallback)
+                .retain();
     }
 
-    public OwnConnections connections() {
+    public OwnConnections.Share connections() {
         return connections;
     }
 

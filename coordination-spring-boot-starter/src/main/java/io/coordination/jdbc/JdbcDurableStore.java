@@ -4,8 +4,8 @@ import io.coordination.Internal;
 import io.coordination.durable.DurableStore;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Timeouts;
-import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.HeadersColumn;
 import io.coordination.jdbc.internal.message.JdbcCursors;
@@ -20,6 +20,7 @@ import io.coordination.jdbc.internal.timer.JdbcTimerStore;
 import io.coordination.timer.internal.TimerStore;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -29,8 +30,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * The tables of durable topics, which are stored next to the table of a {@link JdbcOutbox} and use its name as their
- * prefix. Short statements run on up to three dedicated connections, so that an exhausted pool delays neither leases
- * nor heartbeats.
+ * prefix. Short statements run on the starter's own connections, so that an exhausted pool delays neither leases nor
+ * heartbeats.
  *
  * <p>Thread-safe.
  *
@@ -45,7 +46,8 @@ public final class JdbcDurableStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final OutboxWriter outbox;
-    private final OwnConnections connections;
+    private final OwnConnections own;
+    private final OwnConnections.Share connections;
     private final DurableTables tables;
     private final DurableStore store;
 
@@ -58,18 +60,28 @@ public final class JdbcDurableStore implements AutoCloseable {
      */
     public JdbcDurableStore(
             JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {
+        this(outbox, cluster, transactionManager, OwnConnections::of);
+    }
+
+    /** @param connectionsOf returns the object for the outbox's data source */
+    public JdbcDurableStore(
+            JdbcOutbox outbox,
+            String cluster,
+            Supplier<PlatformTransactionManager> transactionManager,
+            Function<DataSource, OwnConnections> connectionsOf) {
         this.outbox = outbox.writer;
         OutboxWriter writer = outbox.writer;
-        DataSource dataSource = writer.transaction.dataSource();
+        own = connectionsOf.apply(writer.transaction.dataSource());
         // Only at info level, because an exhausted pool merely delays messages
-        connections = new OwnConnections(
-                dataSource,
-                writer.table.name(),
-                Dialect::idleTransactionTimeout,
-                reason -> log.info(
-                        "Durable topics cannot open dedicated connections and use the application's pool instead: {}.",
-                        reason));
-        tables = new DurableTables(writer.table, cluster, dataSource, connections);
+        connections = own.share(
+                        Priority.BACKGROUND,
+                        writer.table.name(),
+                        reason -> log.info(
+                                "Durable topics cannot open dedicated connections and use the application's pool instead: {}.",
+                                reason))
+                .retain();
+        tables = new DurableTables(
+                writer.table, cluster, own, connections, own.share(Priority.CALLER, writer.table.name()));
         store = new DurableStore(
                 new JdbcTopicLog(tables, writer),
                 new JdbcCursors(tables),
@@ -126,11 +138,11 @@ public final class JdbcDurableStore implements AutoCloseable {
      * @param createTable creates the table of timers if the application allows that
      */
     public TimerStore timers(Runnable createTable) {
-        return new JdbcTimerStore(tables, outbox, connections, createTable);
+        return new JdbcTimerStore(tables, outbox, own, createTable);
     }
 
     public OwnConnections connections() {
-        return connections;
+        return own;
     }
 
     @Override

@@ -1,13 +1,11 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
-import io.coordination.jdbc.internal.connection.Connections.Purpose;
-import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.operation.JournalChanges;
@@ -18,6 +16,7 @@ import io.coordination.jdbc.internal.operation.JournalTransaction;
 import io.coordination.jdbc.internal.operation.OrphanedEnds;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.journal.Change;
@@ -47,8 +46,8 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Stores the journal of durable operations in the database that the application's transactions use. The journal uses up
- * to three dedicated connections, so that an exhausted pool delays neither the recording of steps nor the renewal of
+ * Stores the journal of durable operations in the database that the application's transactions use. The journal uses the starter's own
+ * connections, so that an exhausted pool delays neither the recording of steps nor the renewal of
  * the journal's lease. Concurrent calls of the same kind are batched into one statement.
  *
  * <p>Thread-safe.
@@ -70,7 +69,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private static final int ESCAPE_FACTOR = 3;
 
     private final WarningLimit warning = new WarningLimit();
-    private final OwnConnections connections;
+    private final OwnConnections.Share connections;
     private final CallersTransaction transaction;
 
     private final JournalTables tables;
@@ -108,15 +107,16 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         if (transactions instanceof ConfigurableTransactionManager configurable) {
             TransactionTracker.attachTo(configurable);
         }
-        connections = new OwnConnections(
-                dataSource,
-                table.name(),
-                Dialect::idleTransactionTimeout,
-                reason -> log.warn(
-                        "Durable operations cannot open dedicated connections and use the application's pool instead: {}. While that pool is exhausted, no durable operation can start. Make the pool larger than the number of concurrent transactions.",
-                        reason));
-        transaction = new CallersTransaction(dataSource, new TableSet(Feature.OPERATION, table.name()));
-        tables = new JournalTables(table, nodeId, set -> new Database(connections, JournalTables.TIMEOUT, set));
+        OwnConnections own = OwnConnections.of(dataSource);
+        connections = own.share(
+                        Priority.CALLER,
+                        table.name(),
+                        reason -> log.warn(
+                                "Durable operations cannot open dedicated connections and use the application's pool instead: {}. While that pool is exhausted, no durable operation can start. Make the pool larger than the number of concurrent transactions.",
+                                reason))
+                .retain();
+        transaction = new CallersTransaction(own, new TableSet(Feature.OPERATION, table.name()));
+        tables = new JournalTables(table, nodeId, own, connections);
         inserts = new JournalInserts(tables);
         changes = new JournalChanges(tables, settings.retention());
         queries = new JournalQueries(tables);
@@ -129,13 +129,13 @@ public final class JdbcJournal implements Journal, AutoCloseable {
             return lease -> true;
         });
         intents = new RequestBatcher<>(workers, size, inserts::insertIntents);
-        successes = new RequestBatcher<>(workers, size, batch -> inserts.insertEnds(Purpose.RENEWAL, batch));
-        aborts = new RequestBatcher<>(workers, size, batch -> inserts.insertEnds(Purpose.OTHER, batch));
+        successes = new RequestBatcher<>(workers, size, inserts::insertEnds);
+        aborts = new RequestBatcher<>(workers, size, inserts::insertEnds);
         reads = new RequestBatcher<>(workers, READ_BATCH_SIZE, queries::findSteps);
         lockReads = new RequestBatcher<>(workers, BATCH_SIZE, queries::findAttemptsHoldingLocks);
         callIdReads = new RequestBatcher<>(workers, BATCH_SIZE, batch -> {
-            Map<String, String> stepIdsByCallId = tables.runSeparately(
-                    Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.queryHolders(statements, batch));
+            Map<String, String> stepIdsByCallId =
+                    tables.runSeparately(Commit.MAY_BE_LOST, statements -> inserts.queryHolders(statements, batch));
             return callId -> Optional.ofNullable(stepIdsByCallId.get(callId));
         });
         commitProbes = new RequestBatcher<>(workers, 1, batch -> {
@@ -164,7 +164,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
      * journal, and blocks for a connection of the pool.
      */
     public static @Nullable Map<String, Long> findAbandoned(DataSource dataSource, JournalTable table) {
-        JournalTables tables = new JournalTables(table, "", set -> set.in(dataSource, JournalTables.TIMEOUT));
+        JournalTables tables =
+                new JournalTables(table, "", OwnConnections.of(dataSource), BorrowedConnections.ofStore(dataSource));
         JournalQueries queries = new JournalQueries(tables);
         if (!tables.exist()) {
             return null;
@@ -288,10 +289,6 @@ public final class JdbcJournal implements Journal, AutoCloseable {
                 .map(step -> new Change(step.intent(), Change.Kind.DELETE))
                 .toList());
         return changes.cleanUp(orphanedEnds.findInNextPage());
-    }
-
-    public OwnConnections connections() {
-        return connections;
     }
 
     @Override

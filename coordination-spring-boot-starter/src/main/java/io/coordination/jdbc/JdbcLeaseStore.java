@@ -120,7 +120,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public static void checkDatabase(Connection connection) throws SQLException {
-        unwrapSqlException(() -> Database.callOnCallers(connection, jdbc -> {
+        unwrapSqlException(() -> Session.onCallers(connection, jdbc -> {
             jdbc.dialect().requireLockSupport(jdbc);
             return jdbc;
         }));

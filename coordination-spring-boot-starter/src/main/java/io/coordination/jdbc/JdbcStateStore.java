@@ -1,16 +1,16 @@
 package io.coordination.jdbc;
 
 import io.coordination.Internal;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.connection.Substitute;
-import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
+import io.coordination.jdbc.internal.transaction.Substitute;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
@@ -81,8 +81,8 @@ public final class JdbcStateStore implements SharedStateStore {
                 transactionOn(dataSource, table),
                 table,
                 new OtherDataSource(
-                        new CallersTransaction(applicationDataSource, tablesOf(table)),
-                        new TableLocation(tablesOf(table).in(dataSource, Timeouts.DEFAULT_TIMEOUT), table.name())),
+                        new CallersTransaction(OwnConnections.of(applicationDataSource), tablesOf(table)),
+                        new TableLocation(OwnConnections.of(dataSource), tablesOf(table), table.name())),
                 false);
     }
 
@@ -98,7 +98,8 @@ public final class JdbcStateStore implements SharedStateStore {
     }
 
     private static CallersTransaction transactionOn(DataSource dataSource, StateTable table) {
-        return new CallersTransaction(dataSource, tablesOf(table), Substitute.withOnlyTable(table.name()));
+        return new CallersTransaction(
+                OwnConnections.of(dataSource), tablesOf(table), Substitute.withOnlyTable(table.name()));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.discovery.Mailbox;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.notification.FallbackWakeUps;
 import io.coordination.jdbc.internal.notification.NotificationProbe;
@@ -50,7 +51,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     private static final int POLL_TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Database listenerDatabase;
+    private final BorrowedConnections listenerConnections;
     private final Database database;
     private final SharedWakeUps wakeUps;
     private final PostgresMailbox mailbox;
@@ -87,8 +88,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     }
 
     private PostgresWakeUps(Database database, DataSource listenerDataSource, ProcessId self) {
-        this.listenerDatabase =
-                Database.of(listenerDataSource, Duration.ofMillis(POLL_TIMEOUT_MILLIS), Database.Explainer.NONE);
+        this.listenerConnections = BorrowedConnections.ofStore(listenerDataSource);
         this.database = database;
         this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
@@ -201,7 +201,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         private void run() {
             Outage outage = new Outage("Listening for notifications", "database", log);
             while (!isStopped) {
-                try (Connection connection = listenerDatabase.openConnection();
+                try (Connection connection = listenerConnections.open(Duration.ofMillis(POLL_TIMEOUT_MILLIS));
                         Statement statement = connection.createStatement()) {
                     listenerConnection = connection;
                     if (!connection.isWrapperFor(PGConnection.class)) {

@@ -12,7 +12,6 @@ import io.coordination.channel.Body;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.DurableStore;
 import io.coordination.durable.TopicLog.AddedMessage;
-import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.FencingToken;
@@ -95,7 +94,7 @@ class DatabaseSettingsTests {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(url);
             pool.setMaximumPoolSize(1);
-            try (OwnConnections connections = JdbcTopicTables.ownConnectionsLike(pool)) {
+            try (var connections = JdbcTopicTables.ownConnectionsLike(pool)) {
                 JdbcTopicTables tables = new JdbcTopicTables(pool, connections, "settings").prepared();
                 assertCommittedMessagesReachTheLog(pool, tables.store());
             }

@@ -207,7 +207,8 @@ class DedicatedConnectionsTests {
     @Test
     void poolIsUsedWhenAnAdditionalLoginIsRefused(CapturedOutput output) throws Exception {
         DataSource pool = createHikariPool();
-        DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
+pool.getConnection().close();
+DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
         connections.getConnection().close();
         // From here on, each call needs a new connection
         connections.close();
@@ -221,10 +222,8 @@ class DedicatedConnectionsTests {
     @Test
     void openConnectionStaysInUseWhenAFurtherOneIsRefused(CapturedOutput output) throws Exception {
         DataSource pool = createHikariPool();
-        JdbcLeaseStore leaseStore = leaseStore(pool);
-        admin.execute("alter role " + user + " nologin");
-
-        try (Connection onlyConnection = pool.getConnection()) {
+        pool.getConnection().close();
+JdbcLeaseStore leaseStore = leaseStore(pool); admin.execute("alter role " + user + " nologin"); try (Connection onlyConnection = pool.getConnection()) {
             onlyConnection.createStatement().close();
             Stream.generate(() -> CompletableFuture.runAsync(
                             () -> {

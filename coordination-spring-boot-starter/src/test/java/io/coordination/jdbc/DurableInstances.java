@@ -16,7 +16,6 @@ import io.coordination.durable.DurableContext;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.durable.OncePerApplication;
-import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.Observers;
@@ -196,7 +195,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     /** Waits until the tables contain no more messages, deliveries or keys for the topic. */
     void awaitEmptyTables() {
-        DurableTables tables = new DurableTables(table, CLUSTER, dataSource, BorrowedConnections.ofCaller(dataSource));
+        DurableTables tables = JdbcTopicTables.onPool(table, CLUSTER, dataSource);
         String inCursorIds = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
         Stream.of(
                         table.name() + " where application = '" + application + "'",

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.causal.Outbox;
 import io.coordination.durable.DurableStore;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
+import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.OwnConnections;
-import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.JdbcCursors;
@@ -30,7 +32,7 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
 
     static final OutboxTable TABLE = new OutboxTable("contract_outbox", "shop");
 
-    private static final Map<RealDatabase, OwnConnections> CONNECTIONS = new EnumMap<>(RealDatabase.class);
+    private static final Map<RealDatabase, OwnConnections.Share> CONNECTIONS = new EnumMap<>(RealDatabase.class);
 
     private final DataSource pool;
     private final DurableTables tables;
@@ -42,9 +44,9 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
     }
 
     /** Reaches existing tables through other connections. */
-    JdbcTopicTables(DataSource pool, OwnConnections connections, String cluster) {
+    JdbcTopicTables(DataSource pool, Connections connections, String cluster) {
         this.pool = pool;
-        tables = new DurableTables(TABLE, cluster, pool, connections);
+        tables = new DurableTables(TABLE, cluster, OwnConnections.of(pool), connections, connections);
         outbox = new JdbcOutbox(pool, TABLE, cluster);
         store = new DurableStore(
                 new JdbcTopicLog(tables, outbox.writer),
@@ -54,7 +56,7 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
                 new JdbcListenerTypes(tables));
     }
 
-    private static OwnConnections create(RealDatabase database) {
+    private static OwnConnections.Share create(RealDatabase database) {
         Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
                 .forEach(script -> RealDatabase.runScript(
                         database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, TABLE.name())));
@@ -70,13 +72,19 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
         return ownConnectionsLike(database.dataSourceFromUrl());
     }
 
-    static OwnConnections ownConnectionsLike(DataSource pool) {
-        return new OwnConnections(pool, TABLE.name(), Dialect::idleTransactionTimeout, reason -> {});
+    static OwnConnections.Share ownConnectionsLike(DataSource pool) {
+        return OwnConnections.of(pool).share(Priority.CALLER, TABLE.name()).retain();
     }
 
     static void closeConnections() {
-        CONNECTIONS.values().forEach(OwnConnections::close);
+        CONNECTIONS.values().forEach(OwnConnections.Share::close);
         CONNECTIONS.clear();
+    }
+
+    /** Returns tables whose statements all run on the connections of the pool. */
+    static DurableTables onPool(OutboxTable table, String cluster, DataSource pool) {
+        Connections connections = BorrowedConnections.ofCaller(pool);
+        return new DurableTables(table, cluster, OwnConnections.of(pool), connections, connections);
     }
 
     /** Looks up the tables as an instance does at its start, before publishers can hold all connections of the pool. */

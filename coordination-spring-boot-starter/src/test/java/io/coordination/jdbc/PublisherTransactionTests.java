@@ -8,7 +8,6 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.TopicLog;
-import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.JdbcTopicLog;
 import io.coordination.jdbc.internal.message.OutboxWriter;
@@ -273,8 +272,7 @@ class PublisherTransactionTests {
             serializable.setJdbcUrl(database.url());
             serializable.setMaximumPoolSize(1);
             serializable.setTransactionIsolation(database == RealDatabase.H2 ? null : "TRANSACTION_SERIALIZABLE");
-            DurableTables sameTables = new DurableTables(
-                    JdbcTopicTables.TABLE, "production", serializable, BorrowedConnections.ofCaller(serializable));
+            DurableTables sameTables = JdbcTopicTables.onPool(JdbcTopicTables.TABLE, "production", serializable);
             TopicLog sameLog =
                     new JdbcTopicLog(sameTables, new OutboxWriter(serializable, JdbcTopicTables.TABLE, "production"));
 

@@ -15,7 +15,6 @@ import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
-import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.job.JobStore;
@@ -102,8 +101,7 @@ class RowsReadTests {
     void topicsBesideABacklogOfOneKey(RealDatabase kind) throws Exception {
         try (MeasuredDatabase database = new MeasuredDatabase(kind, OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)) {
             Topic topic = new Topic(database);
-            DurableTables tables =
-                    new DurableTables(OUTBOX, "", database.pool, BorrowedConnections.ofCaller(database.pool));
+            DurableTables tables = JdbcTopicTables.onPool(OUTBOX, "", database.pool);
             Map<String, String> ids = new HashMap<>();
             new JdbcTemplate(database.pool).query("select kind, id from " + tables.cursor, (RowCallbackHandler)
                     row -> ids.put(row.getString(1), "'" + row.getString(2) + "'"));

@@ -3,7 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.channel.Channel;
 import io.coordination.channel.PeerChannel;
 import io.coordination.discovery.Discovery;
-import io.coordination.jdbc.internal.connection.SetupException;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.runtime.Workers;

@@ -16,7 +16,7 @@ import io.coordination.channel.Channel;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
-import io.coordination.jdbc.internal.connection.SetupException;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.actuate.MessageHistory;
 import io.coordination.spring.actuate.MessagesView;

@@ -350,6 +350,9 @@ public record CoordinationProperties(
      * @param names Settings by lock name. They override annotations and the default settings.
      * @param fenced Whether the database transactions under a lock are fenced, so that a holder that pauses past its
      *     lease cannot overwrite the work of the next one.
+     * @param detectCaughtDeadlocks Whether a transaction under a fenced lock is refused if it goes on after a deadlock
+     *     has rolled it back. That takes three round trips on MariaDB and MySQL. Set it to false only if the
+     *     application never catches a deadlock or a lost connection within a transaction.
      */
     public record Locks(
             @DefaultValue("30s") Duration lease,
@@ -365,11 +368,46 @@ public record CoordinationProperties(
             @DefaultValue("10000") int maximumWaiting,
             @DefaultValue("100000") int maximumResources,
             @DefaultValue Map<String, NamedLock> names,
-            @DefaultValue("false") boolean fenced) {
+            @DefaultValue("false") boolean fenced,
+            @DefaultValue("true") boolean detectCaughtDeadlocks) {
 
         @ConstructorBinding
         public Locks {
             names = Map.copyOf(names);
+        }
+
+        /** Creates settings that detect caught deadlocks. */
+        public Locks(
+                Duration lease,
+                @Nullable Duration waitAtMost,
+                Duration retryInterval,
+                int maxRetries,
+                Duration maximumHold,
+                OnLost onLost,
+                WhenBusy whenBusy,
+                OnStoreFailure onStoreFailure,
+                Duration minimumHold,
+                boolean renew,
+                int maximumWaiting,
+                int maximumResources,
+                Map<String, NamedLock> names,
+                boolean fenced) {
+            this(
+                    lease,
+                    waitAtMost,
+                    retryInterval,
+                    maxRetries,
+                    maximumHold,
+                    onLost,
+                    whenBusy,
+                    onStoreFailure,
+                    minimumHold,
+                    renew,
+                    maximumWaiting,
+                    maximumResources,
+                    names,
+                    fenced,
+                    true);
         }
 
         /** Creates settings without fencing. */

@@ -165,7 +165,7 @@ public final class DurableOperationsAutoConfiguration {
             DurableOperationProperties durable = properties.operations().durable();
             databases.createTables(Feature.OPERATION, databases.forApplication());
             JdbcJournal journal = new JdbcJournal(
-                    databases.forApplication(),
+                    databases.shared(databases.forApplication()),
                     transactions.getIfUnique(),
                     new JournalTable(durable.table(), databases.application),
                     instance.nodeId(),
@@ -181,7 +181,7 @@ public final class DurableOperationsAutoConfiguration {
                 journal.close();
                 throw unusable;
             }
-            databases.ownConnections.add(journal.connections());
+
             return journal;
         }
     }

@@ -9,7 +9,7 @@ import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.JdbcOutbox;
-import io.coordination.jdbc.internal.connection.SetupException;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Workers;
@@ -70,10 +70,11 @@ public final class DurableTopicsAutoConfiguration {
             DataSources databases,
             LocalInstance instance,
             ObjectProvider<PlatformTransactionManager> transactions) {
-        JdbcDurableStore store =
-                new JdbcDurableStore(outbox, instance.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
-        databases.ownConnections.add(store.connections());
-        return store;
+        return new JdbcDurableStore(
+                outbox,
+                instance.cluster(),
+                SingletonSupplier.of(transactions::getObject)::obtain,
+                databases.ownConnections::of);
     }
 
     @Bean

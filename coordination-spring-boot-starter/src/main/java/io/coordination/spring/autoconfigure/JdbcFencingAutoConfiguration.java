@@ -72,6 +72,7 @@ public final class JdbcFencingAutoConfiguration {
             ObjectProvider<DataSource> dataSource,
             ObjectProvider<JdbcFencingGuard> guard,
             FenceWaits waits,
+            CoordinationProperties properties,
             LocalInstance instance) {
         // The guard waits for the initialization of its table
         guard.forEach(initialized -> {});
@@ -81,6 +82,7 @@ public final class JdbcFencingAutoConfiguration {
                 databases.jdbc.dataSource() == null ? null : databases.lockDataSource(),
                 table,
                 waits,
+                properties.locks().detectCaughtDeadlocks(),
                 databases.ownConnections,
                 instance.time(),
                 instance.maintenance());

@@ -75,7 +75,9 @@ public final class JdbcOutboxAutoConfiguration {
             LocalInstance instance) {
         String name = databases.jdbc.outboxTable();
         JdbcOutbox outbox = new JdbcOutbox(
-                databases.forApplication(), new OutboxTable(name, databases.application), instance.cluster());
+                databases.shared(databases.forApplication()),
+                new OutboxTable(name, databases.application),
+                instance.cluster());
         TableInitializerBean table = initializer.getIfAvailable();
         if (table == null) {
             // The outbox stays unused until the database shows a durable topic, and then its table exists

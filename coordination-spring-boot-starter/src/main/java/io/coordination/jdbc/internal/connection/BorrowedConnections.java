@@ -26,7 +26,7 @@ public final class BorrowedConnections implements Connections {
     /** The time at which each thread started waiting for a connection. */
     private final Map<Thread, Long> waitingSince = new ConcurrentHashMap<>();
 
-    BorrowedConnections(DataSource dataSource, SqlCall<Connection> source) {
+    private BorrowedConnections(DataSource dataSource, SqlCall<Connection> source) {
         this.dataSource = dataSource;
         this.source = source;
     }
@@ -43,25 +43,7 @@ public final class BorrowedConnections implements Connections {
         if (KnownDataSources.isKnown(target)) {
             return ofCaller(target);
         }
-        WithoutTenant worker = new WithoutTenant();
-        return new BorrowedConnections(target, () -> worker.call(() -> connectNow(target)));
-    }
-
-    /** Bypasses a new pool if its settings alone decide where it leads, because waiting callers may hold all its connections. */
-    @Override
-    public Connections confirmedSince(Origin former) {
-        return former.isCurrent(dataSource) || !KnownDataSources.isPlainHikariPool(dataSource)
-                ? this
-                : new BorrowedConnections(dataSource, this::openUnpooledIfPossible);
-    }
-
-    private Connection openUnpooledIfPossible() throws SQLException {
-        try {
-            return KnownDataSources.openWithSettings(dataSource, dialect -> null);
-        } catch (SQLException failure) {
-            log.debug("Could not bypass the application's pool", failure);
-            return open();
-        }
+        return new BorrowedConnections(target, () -> WithoutTenant.call(() -> connectNow(target)));
     }
 
     /** A lazy proxy would otherwise choose its database with the first statement. */
@@ -95,8 +77,7 @@ public final class BorrowedConnections implements Connections {
         }
     }
 
-    @Override
-    public Connection open() throws SQLException {
+    Connection open() throws SQLException {
         waitingSince.put(Thread.currentThread(), System.nanoTime());
         try {
             return source.run();
@@ -105,9 +86,17 @@ public final class BorrowedConnections implements Connections {
         }
     }
 
-    @Override
-    public DataSource dataSource() {
-        return dataSource;
+    /** Returns a connection in auto-commit mode that the caller may keep, and must close. */
+    public Connection open(Duration timeout) throws SQLException {
+        Connection connection = open();
+        try {
+            Timeouts.setTimeout(connection, Math.toIntExact(timeout.toMillis()));
+            connection.setAutoCommit(true);
+            return connection;
+        } catch (SQLException | RuntimeException failure) {
+            JdbcUtils.closeConnection(connection);
+            throw failure;
+        }
     }
 
     @Override

@@ -9,10 +9,11 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -24,13 +25,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small pool for {@link OwnConnections}. Connections are opened on demand and closed when idle, and one is reserved for renewals. If the database refuses a further connection, the open ones are shared. HikariCP is not suitable here: it is an optional dependency and cannot reserve a connection.
+ * The few connections of {@link OwnConnections}. They are opened on demand and closed when idle. If the database refuses
+ * a further connection, the open ones are shared. HikariCP is not suitable here: it is an optional dependency and cannot
+ * reserve a connection for a {@link Priority}.
  */
-final class ConnectionPool implements AutoCloseable {
+final class ConnectionPool {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private static final int SIZE = 3;
+    /** PostgreSQL's notifications take a sixth. */
+    private static final int SIZE = 5;
+
+    /** Leaves one connection to the statements for which a transaction with a locked row may be waiting. */
+    private static final int MAX_LENT = 2;
+
+    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(25);
 
     /** A connection that has been idle for longer than this is validated before use. */
     static final long VALIDATION_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
@@ -43,14 +52,16 @@ final class ConnectionPool implements AutoCloseable {
     /** How long the pool stays smaller after the database has refused a connection. */
     private static final long REFUSAL_DELAY = TimeUnit.MINUTES.toNanos(1);
 
-    private record Entry(Connection connection, long openedAt, long usedAt) {
+    /** @param timeout how long to wait for a free connection, and for each response */
+    record Request(Origin origin, Priority priority, Purpose purpose, Duration timeout) {}
+
+    private record Entry(Connection connection, Origin origin, long openedAt, long usedAt) {
 
         boolean needsValidation() {
             return System.nanoTime() - usedAt >= VALIDATION_INTERVAL;
         }
     }
 
-    private final SqlCall<Connection> opener;
     private final Duration idleTimeout;
     private final BooleanSupplier isSuspended;
     private final SerialTask cleanup =
@@ -63,27 +74,27 @@ final class ConnectionPool implements AutoCloseable {
     private final Condition slotFreed = lock.newCondition();
 
     // Guarded by the lock. A caller needs a slot to use or to open a connection.
-    private final Set<Thread> slotOwners = new HashSet<>();
-    private int nonRenewalSlotsInUse;
+    private final Map<Thread, Priority> slotOwners = new ConcurrentHashMap<>();
     private int waitingRenewals;
     private int reducedSize;
     private long reducedUntil = System.nanoTime();
 
-    private volatile boolean isClosed;
+    /** Without a user, each call closes its connection. */
+    private final Set<Object> users = ConcurrentHashMap.newKeySet();
 
     /**
      * @param idleTimeout the time after which an unused connection is closed
      * @param isSuspended whether each call must close its connection
      */
-    ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout, BooleanSupplier isSuspended) {
-        this.opener = opener;
+    ConnectionPool(Duration idleTimeout, BooleanSupplier isSuspended) {
+
         this.idleTimeout = idleTimeout;
         this.isSuspended = isSuspended;
     }
 
     /** Closes the idle connections, and waits for the calls in progress until a deadline of {@link System#nanoTime}. */
     void drain(long deadline) {
-        closeIdle(entry -> true);
+        closeIdle();
         lock.lock();
         try {
             long remaining = deadline - System.nanoTime();
@@ -97,19 +108,28 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    void add(Connection connection) {
-        returnToPool(new Entry(connection, System.nanoTime(), System.nanoTime()));
+    /** Keeps idle connections open until the user is released. */
+    void retain(Object user) {
+        users.add(user);
+        cleanup.resume();
     }
 
-    /** @param timeout how long to wait for a free connection, and for each response */
-    <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
+    void release(Object user) {
+        if (users.remove(user) && users.isEmpty()) {
+            cleanup.cancel();
+            closeIdle();
+        }
+    }
+
+    <T> T execute(Request request, ConnectionWork<T> work) throws SQLException {
+        Duration timeout = request.timeout();
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             boolean isUnvalidated = false;
-            acquireSlot(purpose, deadline, timeout);
+            acquireSlot(request.priority(), deadline, timeout);
             try {
-                Entry entry = borrow(purpose);
-                isUnvalidated = entry != null && purpose == Purpose.READ && entry.needsValidation();
+                Entry entry = borrow(request);
+                isUnvalidated = entry != null && request.purpose() == Purpose.READ && entry.needsValidation();
                 if (entry != null) {
                     Duration limit = isUnvalidated ? Collections.min(List.of(timeout, VALIDATION_TIMEOUT)) : timeout;
                     return execute(entry, limit, work);
@@ -119,9 +139,9 @@ final class ConnectionPool implements AutoCloseable {
                     throw failure;
                 }
                 log.debug("A read on an idle connection has failed, and is repeated on a new one", failure);
-                closeIdle(idleEntry -> true);
+                closeIdle();
             } finally {
-                releaseSlot(purpose);
+                releaseSlot();
             }
         }
     }
@@ -154,57 +174,74 @@ final class ConnectionPool implements AutoCloseable {
         } finally {
             close(entry);
         }
-        closeIdle(idleEntry -> true);
-        Connection replacement = opener.run();
+        closeIdle();
+        Entry replacement = open(entry.origin());
         try {
-            if (!Objects.equals(formerUser, replacement.getMetaData().getUserName())) {
+            if (!Objects.equals(
+                    formerUser, replacement.connection().getMetaData().getUserName())) {
                 throw new SQLTransientConnectionException("The former database user " + formerUser
                         + " has lost its rights. The next call uses the new user of the DataSource.");
             }
         } finally {
-            add(replacement);
+            returnToPool(replacement);
         }
     }
 
-    private void acquireSlot(Purpose purpose, long deadline, Duration timeout) throws SQLException {
-        int renewals = purpose == Purpose.RENEWAL ? 1 : 0;
+    private void acquireSlot(Priority priority, long deadline, Duration timeout) throws SQLException {
+        int renewals = priority == Priority.RENEWAL ? 1 : 0;
         lock.lock();
         try {
             waitingRenewals += renewals;
-            if (slotOwners.contains(Thread.currentThread())) {
+            if (slotOwners.containsKey(Thread.currentThread())) {
                 throw new IllegalStateException(
                         "A thread must not wait for a second dedicated connection, as that could deadlock. Use the session that it already has.");
             }
-            while (!hasSlot(purpose)) {
-                if (slotFreed.awaitNanos(deadline - System.nanoTime()) <= 0 && !hasSlot(purpose)) {
+            if (priority == Priority.LENT && size() < SIZE) {
+                throw new SQLTransientConnectionException("The database has too few connections to lend one.");
+            }
+            while (!hasSlot(priority)) {
+                if (slotFreed.awaitNanos(deadline - System.nanoTime()) <= 0 && !hasSlot(priority)) {
                     throw new SQLTransientConnectionException("Timed out after " + timeout.toMillis()
                             + " ms: all dedicated connections are waiting for the database.");
                 }
             }
-            slotOwners.add(Thread.currentThread());
-            nonRenewalSlotsInUse += 1 - renewals;
+            slotOwners.put(Thread.currentThread(), priority);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SQLTransientConnectionException(
                     "Interrupted while waiting for a dedicated connection.", interrupted);
         } finally {
             waitingRenewals -= renewals;
-            slotFreed.signalAll();
+            if (renewals > 0) {
+                slotFreed.signalAll();
+            }
             lock.unlock();
         }
     }
 
-    private boolean hasSlot(Purpose purpose) {
-        int size = System.nanoTime() - reducedUntil < 0 ? reducedSize : SIZE;
-        return slotOwners.size() < size
-                && (purpose == Purpose.RENEWAL || waitingRenewals == 0 && nonRenewalSlotsInUse < Math.max(1, size - 1));
+    private int size() {
+        return System.nanoTime() - reducedUntil < 0 ? reducedSize : SIZE;
     }
 
-    private void releaseSlot(Purpose purpose) {
+    private boolean hasSlot(Priority asked) {
+        for (int reserved = 0; reserved <= asked.reserved; reserved++) {
+            int used = 0;
+            for (Priority owner : slotOwners.values()) {
+                used += owner.reserved >= reserved ? 1 : 0;
+            }
+            if (used >= Math.max(1, size() - reserved)) {
+                return false;
+            }
+        }
+        return (asked == Priority.RENEWAL || waitingRenewals == 0)
+                && (asked != Priority.LENT || Collections.frequency(slotOwners.values(), asked) < MAX_LENT);
+    }
+
+    private void releaseSlot() {
         lock.lock();
         try {
             slotOwners.remove(Thread.currentThread());
-            nonRenewalSlotsInUse -= purpose == Purpose.RENEWAL ? 0 : 1;
+
             slotFreed.signalAll();
         } finally {
             lock.unlock();
@@ -212,25 +249,25 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     /** Returns null if the caller must wait for one of the open connections. */
-    private @Nullable Entry borrow(Purpose purpose) throws SQLException {
-        Entry entry = idleConnections.pollFirst();
+    private @Nullable Entry borrow(Request request) throws SQLException {
+        Entry entry = takeIdle(request.origin());
         if (entry != null) {
             if (System.nanoTime() - entry.openedAt() > MAXIMUM_AGE) {
                 close(entry);
-            } else if (purpose == Purpose.READ
+            } else if (request.purpose() == Purpose.READ
                     || !entry.needsValidation()
                     || entry.connection().isValid((int) VALIDATION_TIMEOUT.toSeconds())) {
                 return entry;
             } else {
                 // The other idle connections are most likely broken too
                 close(entry);
-                closeIdle(idleEntry -> true);
+                closeIdle();
             }
         }
         try {
-            return new Entry(opener.run(), System.nanoTime(), System.nanoTime());
+            return open(request.origin());
         } catch (SQLException failure) {
-            if (SqlErrors.isLoginRefused(failure) && shrink()) {
+            if (request.priority() != Priority.LENT && SqlErrors.isLoginRefused(failure) && shrink()) {
                 log.debug("The database refused a further connection, so the open ones are shared", failure);
                 return null;
             }
@@ -238,11 +275,26 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
+    private @Nullable Entry takeIdle(Origin origin) {
+        for (Entry entry : idleConnections) {
+            if (entry.origin().equals(origin) && idleConnections.remove(entry)) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /** A connection of another origin, such as the pool of a tenant, makes room. */
+    private Entry open(Origin origin) throws SQLException {
+        closeIdle(entry -> !entry.origin().equals(origin) && countConnections() > SIZE);
+        return new Entry(origin.open(), origin, System.nanoTime(), System.nanoTime());
+    }
+
     /** Limits the pool to the connections other than the caller's. Returns false if there are none. */
     private boolean shrink() {
         lock.lock();
         try {
-            int others = Math.min(slotOwners.size() - 1 + idleConnections.size(), SIZE - 1);
+            int others = Math.min(countConnections() - 1, SIZE - 1);
             if (others > 0) {
                 reducedSize = others;
                 reducedUntil = System.nanoTime() + REFUSAL_DELAY;
@@ -253,12 +305,15 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
+    /** Includes those that are being opened. */
+    private int countConnections() {
+        return slotOwners.size() + idleConnections.size();
+    }
+
     private void returnToPool(Entry entry) {
-        idleConnections.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
-        if (isClosed) {
-            close();
-        } else if (isSuspended.getAsBoolean()) {
-            closeIdle(idleEntry -> true);
+        idleConnections.addFirst(new Entry(entry.connection(), entry.origin(), entry.openedAt(), System.nanoTime()));
+        if (users.isEmpty() || isSuspended.getAsBoolean()) {
+            closeIdle();
         } else {
             cleanup.requestAfter(idleTimeout);
         }
@@ -272,11 +327,7 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    /** Closes the idle connections. After this, each call opens its own connection. */
-    @Override
-    public void close() {
-        isClosed = true;
-        cleanup.cancel();
+    void closeIdle() {
         closeIdle(entry -> true);
     }
 

@@ -6,12 +6,11 @@ import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -56,11 +55,8 @@ public record ConnectionSettings(
         };
     }
 
-    /**
-     * Opens a connection in auto-commit mode, regardless of the pool's setting. Also runs the statement returned by
-     * {@code setupSqlProvider}, unless it is null.
-     */
-    public Connection open(Function<Dialect, @Nullable String> setupSqlProvider) throws SQLException {
+    /** Opens a connection in auto-commit mode, regardless of the pool's setting. */
+    Connection open() throws SQLException {
         Connection connection = driver.run();
         try {
             Timeouts.setTimeout(connection, SETUP_TIMEOUT_MILLIS);
@@ -72,12 +68,9 @@ public record ConnectionSettings(
                 connection.setSchema(schema);
             }
             Dialect dialect = Dialect.of(connection);
-            for (String sql : Stream.concat(
-                            initSql.stream(),
-                            Stream.concat(
-                                    Stream.ofNullable(dialect.shortLockTimeout()),
-                                    Stream.ofNullable(setupSqlProvider.apply(dialect))))
-                    .toList()) {
+            List<String> setup = new ArrayList<>(initSql);
+            setup.addAll(dialect.dedicatedConnectionSettings());
+            for (String sql : setup) {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute(sql);
                 }

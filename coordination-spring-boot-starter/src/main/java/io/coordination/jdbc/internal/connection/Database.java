@@ -6,7 +6,6 @@ import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -21,12 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.datasource.AbstractDataSource;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -43,14 +37,19 @@ public final class Database {
         Explainer NONE = (session, failure) -> failure;
 
         DataAccessException explain(Session session, DataAccessException failure);
+
+        default <T> T run(Session session, Function<Session, T> statements) {
+            try {
+                return statements.apply(session);
+            } catch (DataAccessException failure) {
+                throw explain(session, failure);
+            }
+        }
     }
 
     private final Connections connections;
     private final Duration timeout;
     private final Explainer explainer;
-
-    /** Spring looks up a thread's connection by data source, and the caller's transaction is never bound to this one. */
-    private final DataSource key = new ThreadBoundDataSource();
 
     /** @param timeout the maximum time to wait for a response */
     public Database(Connections connections, Duration timeout, Explainer explainer) {
@@ -69,15 +68,6 @@ public final class Database {
                 explainer);
     }
 
-    DataSource dataSource() {
-        return connections.dataSource();
-    }
-
-    /** See {@link Connections#confirmedSince}. */
-    Database confirmedSince(Origin former) {
-        return new Database(connections.confirmedSince(former), timeout, explainer);
-    }
-
     /** Runs statements in auto-commit mode. */
     public void run(Consumer<Session> statements) {
         call(session -> {
@@ -93,7 +83,10 @@ public final class Database {
     public <T> T call(Purpose purpose, Function<Session, T> statements) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return connections.execute(purpose, timeout, connection -> callOn(connection, statements));
+                return connections.execute(
+                        purpose,
+                        timeout,
+                        connection -> Session.on(connection, session -> explainer.run(session, statements)));
             } catch (SQLException failure) {
                 throw new CannotGetJdbcConnectionException(
                         "Failed to obtain a connection outside the caller's transaction", failure);
@@ -122,95 +115,25 @@ public final class Database {
     }
 
     /** Like {@link #pipeline}, in a transaction that the given statements begin. */
-    public <T> T inOwnTransaction(
-            Purpose purpose, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
-        return call(purpose, session -> Statements.runInTransaction(session, begin, body));
+    public <T> T inOwnTransaction(Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+        return call(session -> Statements.runInTransaction(session, begin, body));
     }
 
     /** Runs statements in a transaction that the driver begins, which works on any database. */
     public <T> T inOwnTransaction(Function<Session, T> statements) {
-        TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(key));
-        return call(session -> Objects.requireNonNull(transaction.execute(status -> {
-            ReplayCheck replay = ReplayCheck.start(session);
-            T result = statements.apply(session);
-            replay.requireSameSession(session);
-            return result;
-        })));
-    }
 
-    /** Runs statements once in the calling thread's transaction on the data source, with a temporary network timeout. */
-    public <T> T inCallersTransaction(DataSource dataSource, Function<Session, T> statements) {
-        Connection connection = DataSourceUtils.getConnection(dataSource);
-        try {
-            return new Session(dataSource, connection).withTimeout(session -> explained(session, statements));
-        } finally {
-            DataSourceUtils.releaseConnection(connection, dataSource);
-        }
-    }
-
-    /**
-     * Runs statements on a connection that belongs to the caller, with a temporary network timeout. The timeout of the
-     * caller's transaction does not apply, as it does not to a commit.
-     */
-    public static <T> T callOnCallers(Connection connection, Function<Session, T> statements) {
-        return callWithoutTimeout(connection, session -> session.withTimeout(statements));
-    }
-
-    /** Like {@link #callOnCallers}, without a network timeout of the starter. */
-    public static <T> T callWithoutTimeout(Connection connection, Function<Session, T> statements) {
-        return withSession(new ThreadBoundDataSource(), connection, statements);
-    }
-
-    /** Returns a connection that the caller may keep, and must close. */
-    public Connection openConnection() throws SQLException {
-        Connection connection = connections.open();
-        try {
-            Timeouts.setTimeout(connection, Math.toIntExact(timeout.toMillis()));
-            connection.setAutoCommit(true);
-            return connection;
-        } catch (SQLException | RuntimeException failure) {
-            JdbcUtils.closeConnection(connection);
-            throw failure;
-        }
+        return call(session -> Objects.requireNonNull(new TransactionTemplate(
+                        new DataSourceTransactionManager(Objects.requireNonNull(session.getDataSource())))
+                .execute(status -> {
+                    ReplayCheck replay = ReplayCheck.start(session);
+                    T result = statements.apply(session);
+                    replay.requireSameSession(session);
+                    return result;
+                })));
     }
 
     /** See {@link io.coordination.lock.LeaseStore#bottleneck}. */
     public @Nullable String describeBottleneck() {
         return connections.describeBottleneck();
-    }
-
-    private <T> T callOn(Connection connection, Function<Session, T> statements) {
-        return withSession(key, connection, session -> explained(session, statements));
-    }
-
-    /** Without the binding, Spring would tie each new session to the calling thread's transaction. */
-    private static <T> T withSession(DataSource key, Connection connection, Function<Session, T> statements) {
-        TransactionSynchronizationManager.bindResource(key, new ConnectionHolder(connection));
-        try {
-            return statements.apply(new Session(key, connection));
-        } finally {
-            TransactionSynchronizationManager.unbindResource(key);
-        }
-    }
-
-    private <T> T explained(Session session, Function<Session, T> statements) {
-        try {
-            return statements.apply(session);
-        } catch (DataAccessException failure) {
-            throw explainer.explain(session, failure);
-        }
-    }
-
-    /** Has only the connection that is bound to it. */
-    private static final class ThreadBoundDataSource extends AbstractDataSource {
-        @Override
-        public Connection getConnection() throws SQLException {
-            throw new SQLException("A session must not be used after its call has returned.");
-        }
-
-        @Override
-        public Connection getConnection(String username, String password) throws SQLException {
-            return getConnection();
-        }
     }
 }

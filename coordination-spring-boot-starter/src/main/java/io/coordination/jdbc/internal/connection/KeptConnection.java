@@ -12,7 +12,7 @@ import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A connection of the application's pool that serves several transactions of one manager, one after another. */
-interface KeptConnection {
+public interface KeptConnection {
 
     /** Makes the next transaction of the calling thread use this connection. */
     void bind();
@@ -26,7 +26,7 @@ interface KeptConnection {
     record Jdbc(DataSource dataSource, Connection connection) implements KeptConnection {
 
         /** Blocks for a connection. Returns null if the calling thread already has one. */
-        static @Nullable KeptConnection open(DataSourceTransactionManager manager) {
+        public static @Nullable KeptConnection open(DataSourceTransactionManager manager) {
             DataSource dataSource = Objects.requireNonNull(manager.getDataSource());
             try {
                 return TransactionSynchronizationManager.hasResource(dataSource)

@@ -20,7 +20,7 @@ import org.springframework.util.ReflectionUtils;
  * A Hibernate session that keeps its connection between transactions, as with open-in-view. It is cleared after each
  * transaction, and serves no other if a listener has changed its settings or enabled a filter.
  */
-record KeptSession(
+public record KeptSession(
         EntityManagerFactory factory, EntityManager entityManager, SessionImplementor session, List<Object> settings)
         implements KeptConnection {
 
@@ -29,7 +29,7 @@ record KeptSession(
             ReflectionUtils.findMethod(JpaTransactionManager.class, "createEntityManagerForTransaction");
 
     /** Returns null unless the manager uses Hibernate, and the calling thread has no entity manager. */
-    static @Nullable KeptConnection open(PlatformTransactionManager manager) {
+    public static @Nullable KeptConnection open(PlatformTransactionManager manager) {
         EntityManagerFactory factory =
                 manager instanceof JpaTransactionManager jpa ? jpa.getEntityManagerFactory() : null;
         if (factory == null

@@ -1,9 +1,7 @@
 package io.coordination.jdbc.internal.connection;
 
-import io.coordination.jdbc.internal.dialect.Dialect;
 import java.lang.reflect.Method;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +98,7 @@ public final class KnownDataSources {
     /**
      * Returns the pool or driver that the data source selects for the calling thread, or null if it is of an unknown kind or none is selected.
      */
-    static @Nullable DataSource findPool(DataSource outermost) {
+    public static @Nullable DataSource findPool(DataSource outermost) {
         DataSource layer = outermost;
         try {
             for (int depth = 0; layer != null && depth < MAX_WRAPPER_DEPTH; depth++) {
@@ -134,7 +132,7 @@ public final class KnownDataSources {
     }
 
     /** Like {@link #isPlainHikariPool}, but also accepts a router that only chooses among such pools. */
-    static boolean selectsPlainHikariPool(@Nullable DataSource dataSource) {
+    public static boolean selectsPlainHikariPool(@Nullable DataSource dataSource) {
         if (dataSource instanceof LazyConnectionDataSourceProxy lazy
                 && lazy.getClass() == LazyConnectionDataSourceProxy.class) {
             return selectsPlainHikariPool(lazy.getTargetDataSource());
@@ -152,25 +150,9 @@ public final class KnownDataSources {
                         .allMatch(KnownDataSources::isPlainHikariPool);
     }
 
-    /** Returns null if the data source is of an unknown kind or does not expose its settings. */
-    static @Nullable ConnectionSettings readSettings(DataSource dataSource) {
-        DataSource pool = findPool(dataSource);
-        return pool == null ? null : Objects.requireNonNull(findReader(pool)).apply(pool);
-    }
-
-    /** Opens a connection with the current settings of the pool, which it bypasses. */
-    static Connection openWithSettings(DataSource dataSource, Function<Dialect, @Nullable String> setupSql)
-            throws SQLException {
-        try {
-            ConnectionSettings settings = readSettings(dataSource);
-            if (settings == null) {
-                throw new SQLException(
-                        "the settings of a " + dataSource.getClass().getName() + " are unknown");
-            }
-            return settings.open(setupSql);
-        } catch (RuntimeException | LinkageError failure) {
-            throw new SQLException("the pool's settings cannot be used: " + failure, failure);
-        }
+    /** Returns null if the pool does not expose its settings. */
+    static @Nullable ConnectionSettings readSettings(DataSource pool) {
+        return Objects.requireNonNull(findReader(pool)).apply(pool);
     }
 
     /** Returns the URL that is configured for a pool, without reading its credentials. */

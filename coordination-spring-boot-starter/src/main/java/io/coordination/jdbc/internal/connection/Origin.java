@@ -1,23 +1,27 @@
 package io.coordination.jdbc.internal.connection;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pool behind a data source, and its URL. It changes when the application replaces the pool or its URL. Both are null if the pool is of an unknown kind.
+ * The pool behind a data source, and its URL. It changes when the application replaces the pool or its URL.
+ *
+ * @param source the data source itself if its pool is of an unknown kind
  */
-public record Origin(@Nullable DataSource pool, @Nullable Object url) {
-
-    private static final WithoutTenant WORKER = new WithoutTenant();
+record Origin(DataSource source, boolean isKnown, @Nullable Object url) {
 
     /** Returns the origin of the calling thread's connections. */
     static Origin of(DataSource dataSource) {
         DataSource pool = KnownDataSources.findPool(dataSource);
-        return new Origin(pool, pool == null ? null : KnownDataSources.readUrl(pool));
+        return pool == null
+                ? new Origin(dataSource, false, null)
+                : new Origin(pool, true, KnownDataSources.readUrl(pool));
     }
 
     static Origin withoutTenant(DataSource dataSource) {
-        return WORKER.get(() -> of(dataSource));
+        return WithoutTenant.start(() -> of(dataSource)).join();
     }
 
     /** Whether a thread without a tenant still has this origin. Takes no connection. */
@@ -25,7 +29,19 @@ public record Origin(@Nullable DataSource pool, @Nullable Object url) {
         return equals(of(dataSource)) || equals(withoutTenant(dataSource));
     }
 
-    boolean isKnown() {
-        return pool != null;
+    /** Opens a connection with the current settings of the pool, which it bypasses. */
+    Connection open() throws SQLException {
+        return WithoutTenant.call(() -> {
+            try {
+                ConnectionSettings settings = isKnown ? KnownDataSources.readSettings(source) : null;
+                if (settings == null) {
+                    throw new SQLException(
+                            "the settings of a " + source.getClass().getName() + " are unknown");
+                }
+                return settings.open();
+            } catch (RuntimeException | LinkageError failure) {
+                throw new SQLException("the pool's settings cannot be used: " + failure, failure);
+            }
+        });
     }
 }

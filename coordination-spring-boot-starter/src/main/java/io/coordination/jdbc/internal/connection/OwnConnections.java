@@ -1,67 +1,44 @@
 package io.coordination.jdbc.internal.connection;
 
-import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.connection.ConnectionPool.Request;
+import io.coordination.jdbc.internal.connection.Connections.Purpose;
+import io.coordination.jdbc.internal.connection.RouteTracker.State;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
- * Connections that bypass the application's pool, which may be exhausted. They are opened with that pool's settings, which are read again each time.
+ * What all features share for one data source. It opens every connection beside the application's pool, which may be
+ * exhausted, notices a switched database, and answers whether a caller's connection reaches a table.
  *
- * <ul>
- * <li>They lead where the data source leads on a thread without a tenant. Each new connection is verified.
- * <li>If the data source leads to another database from some point on, they follow it, and a listener is notified.
- * <li>If they cannot be opened or lead elsewhere, the application's pool is used, and they are tried again a minute later.
- * </ul>
+ * <p>Own connections have the pool's settings, which are read again each time. They lead where the data source leads on
+ * a thread without a tenant, and each is verified. If they cannot be opened or lead elsewhere, the application's pool is
+ * used. Thread-safe.
  */
-public final class OwnConnections implements Connections, AutoCloseable {
+public final class OwnConnections {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(25);
-    private static final long CHECK_INTERVAL = TimeUnit.MINUTES.toNanos(1);
-    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
-
-    /**
-     * The result of a check.
-     *
-     * @param pool null while the application's pool is used
-     * @param isVerified whether own connections have been seen to lead to the destination
-     */
-    private record Route(
-            Origin origin,
-            Destination destination,
-            @Nullable ConnectionPool pool,
-            boolean isVerified,
-            int mismatches,
-            long checkedAt) {
-        boolean isCurrent(Origin present, int presentMismatches) {
-            return origin.equals(present)
-                    && mismatches == presentMismatches
-                    && (pool != null || System.nanoTime() - checkedAt < CHECK_INTERVAL);
-        }
-    }
 
     private static final class OtherDestinationException extends SQLTransientConnectionException {
+
         private static final long serialVersionUID = 1L;
 
         OtherDestinationException() {
@@ -69,313 +46,109 @@ public final class OwnConnections implements Connections, AutoCloseable {
         }
     }
 
-    private final DataSource dataSource;
-    private final BorrowedConnections borrowed;
-    private final String table;
-    private final Function<Dialect, @Nullable String> setupSql;
-    private final Consumer<String> onFallback;
-    private final WithoutTenant worker = new WithoutTenant();
-    private final ReentrantLock checkLock = new ReentrantLock();
-    private final WarningLimit warning = new WarningLimit();
+    /** Passes this object through the released constructors, which take a data source and unwrap such a proxy. */
+    private static final class Carrier extends TransactionAwareDataSourceProxy {
 
-    /** The connections that {@link #open} has returned. */
+        final OwnConnections owner;
+
+        Carrier(OwnConnections owner) {
+            super(owner.dataSource);
+            this.owner = owner;
+        }
+    }
+
+    private final DataSource dataSource;
+    private final ConnectionPool pool;
+    private final BorrowedConnections borrowed;
+    private final RouteTracker routes;
+    private final Map<Connection, Destination> destinations = Collections.synchronizedMap(new WeakHashMap<>());
+    private final CallerConnections callers = new CallerConnections();
+
+    /** The connections that {@link Share#open} has returned. */
     private final Set<Connection> keptConnections =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    private volatile Runnable precondition = () -> {};
-    private volatile Runnable onSwitch = () -> {};
-    private volatile BooleanSupplier isSuspended = () -> false;
-    private final AtomicReference<@Nullable Route> route = new AtomicReference<>();
-
-    /** How often a connection has led elsewhere. A route is checked again if this has risen since its check began. */
-    private final AtomicInteger mismatches = new AtomicInteger();
-
-    private volatile @Nullable ReplacedPoolCheck replacedPoolCheck;
-    private volatile boolean isSwitching;
-    private volatile boolean isClosed;
-
-    /**
-     * Opens no connection yet.
-     *
-     * @param table a table that own connections must be able to read if the application's can
-     * @param setupSql returns a statement to run on each new connection, or null
-     * @param onFallback receives the reason when the application's pool is used for the first time
-     */
-    public OwnConnections(
-            DataSource dataSource,
-            String table,
-            Function<Dialect, @Nullable String> setupSql,
-            Consumer<String> onFallback) {
-        this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
+    /** @param tables the tables that own connections must be able to read if the application's can */
+    OwnConnections(DataSource dataSource, ConnectionPool pool, Collection<String> tables) {
+        this.dataSource = dataSource;
+        this.pool = pool;
         this.borrowed = BorrowedConnections.ofStore(dataSource);
-        this.table = table;
-        this.setupSql = setupSql;
-        this.onFallback = onFallback;
+        this.routes = new RouteTracker(dataSource, pool, borrowed);
+        routes.tables.addAll(tables);
+        onSwitch(this::abortKeptConnections);
     }
 
-    /** Sets the condition under which each call closes its connection. */
-    void suspendIf(BooleanSupplier condition) {
-        isSuspended = condition;
+    /** Returns the object behind {@link #asDataSource}, or a new one for any other data source. Opens no connection. */
+    public static OwnConnections of(DataSource dataSource) {
+        return dataSource instanceof Carrier carrier
+                ? carrier.owner
+                : new OwnConnections(
+                        KnownDataSources.unwrapTransactionAwareProxy(dataSource),
+                        new ConnectionPool(ConnectionPool.IDLE_TIMEOUT, () -> false),
+                        List.of());
     }
 
-    /** See {@link ConnectionPool#drain}. */
-    void drain(long deadline) {
-        Route known = route.get();
-        ConnectionPool pool = known == null ? null : known.pool();
-        if (pool != null) {
-            pool.drain(deadline);
-        }
+    public DataSource asDataSource() {
+        return new Carrier(this);
     }
 
-    /** Sets a check that runs before each use, and throws an exception while the database must not be used. */
-    public void requireFirst(Runnable check) {
-        precondition = check;
-    }
-
-    /** Sets a listener that runs when the data source leads to another database, before that database is used. */
-    public void onSwitch(Runnable listener) {
-        onSwitch = listener;
-    }
-
-    @Override
-    public <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
-        precondition.run();
-        try {
-            return executeOnCurrentRoute(purpose, timeout, work);
-        } catch (OtherDestinationException beforeTheWork) {
-            return executeOnCurrentRoute(purpose, timeout, work);
-        }
-    }
-
-    private <T> T executeOnCurrentRoute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
-        Route used = currentRoute();
-        ConnectionPool pool = used.pool();
-        if (pool != null) {
-            try {
-                return requireNoSwitchSince(used, pool.execute(purpose, timeout, work));
-            } catch (SQLException failure) {
-                if (!SqlErrors.isLoginRefused(failure)) {
-                    throw failure;
-                }
-                fallBack(used, "the database refused an additional connection: " + failure.getMessage());
-            }
-        }
-        return requireNoSwitchSince(used, borrowed.execute(purpose, timeout, connection -> {
-            if (!used.destination().isDatabaseOf(connection)) {
-                throw recordMismatch();
-            }
-            return work.execute(connection);
-        }));
-    }
-
-    /** An answer of the former database must not be taken for one of the new database. */
-    private <T> T requireNoSwitchSince(Route used, T result) throws SQLException {
-        if (!used.destination().equals(Objects.requireNonNull(route.get()).destination())) {
-            throw new SQLTransientConnectionException(
-                    "The DataSource has switched to another database during this call.");
-        }
-        return result;
-    }
-
-    private SQLException recordMismatch() {
-        mismatches.incrementAndGet();
-        return new OtherDestinationException();
-    }
-
-    /** The connection is aborted if the data source later leads to another database. */
-    @Override
-    public Connection open() throws SQLException {
-        Route used = currentRoute();
-        Connection connection = used.pool() == null ? borrowed.open() : openVerified(used.destination());
-        keptConnections.add(connection);
-        return connection;
-    }
-
-    @Override
-    public Connections confirmedSince(Origin former) {
-        Route known = route.get();
-        ReplacedPoolCheck check = replacedPoolCheck;
-        return known != null && known.origin().isCurrent(dataSource) && (check == null || check.isConfirmed())
-                ? this
-                : borrowed.confirmedSince(former);
-    }
-
-    @Override
+    /** Returns the data source of the application. */
     public DataSource dataSource() {
         return dataSource;
     }
 
-    @Override
-    public @Nullable String describeBottleneck() {
-        return borrowed.describeBottleneck();
+    /** Adds a listener that runs when the data source leads to another database, before that database is used. */
+    public void onSwitch(Runnable listener) {
+        routes.switchListeners.add(listener);
     }
 
-    /** Whether the last check has found that calls can bypass the application's pool. */
-    public boolean bypassesPool() {
-        Route known = route.get();
-        return known != null && known.pool() != null;
-    }
-
-    private Route currentRoute() throws SQLException {
-        Route known = route.get();
-        return known != null && !isSwitching && known.isCurrent(Origin.of(dataSource), mismatches.get())
-                ? known
-                : worker.call(this::checkIfDue);
-    }
-
-    /** Throws if the application's pool cannot provide a connection. The next call then checks again. */
-    private Route checkIfDue() throws SQLException {
-        checkLock.lock();
-        try {
-            Origin origin = Origin.of(dataSource);
-            Route known = route.get();
-            int seenMismatches = mismatches.get();
-            if (known != null && known.isCurrent(origin, seenMismatches)) {
-                return known;
-            }
-            boolean wasVerified = known != null && known.isVerified() && known.mismatches() == seenMismatches;
-            if (known != null
-                    && wasVerified
-                    && known.origin().equals(origin)
-                    && tryUse(origin, seenMismatches, known.destination(), true) == null) {
-                // The pool may be exhausted, and is not needed while it is the same
-                return Objects.requireNonNull(route.get());
-            }
-            record Pooled(Destination destination, boolean hasTable) {}
-
-            replacedPoolCheck = null;
-            Connections lookup = known != null && wasVerified ? lookupAfter(known.origin()) : borrowed;
-            Pooled pooled = lookup.execute(
-                    Purpose.OTHER,
-                    CHECK_TIMEOUT,
-                    connection -> new Pooled(Destination.of(connection), hasTable(connection)));
-            String problem = tryUse(origin, seenMismatches, pooled.destination(), pooled.hasTable());
-            if (problem != null) {
-                install(new Route(origin, pooled.destination(), null, false, seenMismatches, System.nanoTime()));
-                warnOnce(problem);
-            }
-            return Objects.requireNonNull(route.get());
-        } finally {
-            checkLock.unlock();
-        }
-    }
-
-    /** Returns connections for a check that does not depend on a free connection in the new pool. */
-    private Connections lookupAfter(Origin former) {
-        if (KnownDataSources.isPlainHikariPool(dataSource)) {
-            return borrowed.confirmedSince(former);
-        }
-        ReplacedPoolCheck check = new ReplacedPoolCheck(borrowed, mismatches::incrementAndGet);
-        replacedPoolCheck = check;
-        return new BorrowedConnections(dataSource, check);
+    /** Returns the access for a feature that does not report whether it uses the application's pool. */
+    public Share share(Priority priority, String table) {
+        return share(priority, table, reason -> {});
     }
 
     /**
-     * Like the first check, with a connection that the caller has borrowed already, so it works while the pool is exhausted. A difference proves nothing, because the caller may have chosen a tenant.
-     *
-     * @return whether calls bypass the pool
+     * @param table the feature's main table
+     * @param onFallback receives the reason when the feature uses the application's pool for the first time
      */
-    public boolean verifyAgainst(Session caller) {
-        // A check that holds the lock may be waiting for the pool
-        if (route.get() == null) {
-            Destination expected = caller.destination();
-            worker.get(() ->
-                    route.get() == null && tryUse(Origin.of(dataSource), mismatches.get(), expected, true) == null);
-        }
-        return bypassesPool();
+    public Share share(Priority priority, String table, Consumer<String> onFallback) {
+        routes.tables.add(table);
+        return new Share(priority, table, onFallback);
     }
 
-    /** Switches to own connections if one leads to the destination. Otherwise, returns the reason why not. */
-    private @Nullable String tryUse(Origin origin, int seenMismatches, Destination expected, boolean needsTable) {
-        Connection connection = null;
-        try {
-            connection = openWithSettings();
-            if (!Destination.of(connection).equals(expected) || needsTable && !hasTable(connection)) {
-                return "a connection opened with the pool's settings points to a different database or"
-                        + " schema, or has different privileges";
-            }
-            ConnectionPool pool =
-                    new ConnectionPool(() -> openVerified(expected), IDLE_TIMEOUT, () -> isSuspended.getAsBoolean());
-            pool.add(connection);
-            connection = null;
-            install(new Route(origin, expected, pool, true, seenMismatches, System.nanoTime()));
-            return null;
-        } catch (SQLException failure) {
-            return String.valueOf(failure.getMessage());
-        } finally {
-            JdbcUtils.closeConnection(connection);
-        }
+    /** Runs work on a connection with the settings of the pool that the data source selects for the calling thread. */
+    public <T> T lend(Duration timeout, ConnectionWork<T> work) throws SQLException {
+        return pool.execute(new Request(Origin.of(dataSource), Priority.LENT, Purpose.OTHER, timeout), work);
     }
 
-    private void install(Route next) {
-        Route previous = route.get();
-        boolean isSwitch = previous != null && !previous.destination().equals(next.destination());
-        // Until the listener has returned, other callers wait for the check
-        isSwitching = isSwitch;
-        closePool(route.getAndSet(next));
-        if (isClosed) {
-            closePool(next);
-        } else if (isSuspended.getAsBoolean()) {
-            drain(System.nanoTime());
-        }
-        if (isSwitch) {
-            log.info(
-                    "The DataSource of the table {} leads to another database or schema now. The starter follows it.",
-                    table);
-            abortKeptConnections();
-            try {
-                onSwitch.run();
-            } finally {
-                isSwitching = false;
-            }
-        }
+    /** Whether the data source would give the calling thread a connection of the pool that was last checked. */
+    public boolean isSelectedBy(DataSource source) {
+        State known = routes.last();
+        return known != null && known.origin().isKnown() && known.origin().equals(Origin.of(source));
     }
 
-    private void fallBack(Route refused, String reason) {
-        checkLock.lock();
-        try {
-            if (refused.equals(route.get())) {
-                install(new Route(
-                        refused.origin(), refused.destination(), null, true, refused.mismatches(), System.nanoTime()));
-            }
-        } finally {
-            checkLock.unlock();
-        }
-        warnOnce(reason);
+    /** Whether the data source is known to lead where it did at the last check. Takes no connection. */
+    public boolean isCurrent() {
+        return routes.getIfCurrent() != null;
     }
 
-    private void warnOnce(String reason) {
-        if (warning.once()) {
-            onFallback.accept(reason);
-        }
+    /** Returns where the data source has led at the last check, which must have happened. */
+    public Destination destination() {
+        return route().destination();
     }
 
-    private Connection openVerified(Destination expected) throws SQLException {
-        Connection connection = worker.call(this::openWithSettings);
-        try {
-            if (!Destination.of(connection).equals(expected)) {
-                throw recordMismatch();
-            }
-            return connection;
-        } catch (SQLException | RuntimeException failure) {
-            JdbcUtils.closeConnection(connection);
-            throw failure;
-        }
+    private Route route() {
+        return Objects.requireNonNull(routes.last()).route();
     }
 
-    private Connection openWithSettings() throws SQLException {
-        return KnownDataSources.openWithSettings(dataSource, setupSql);
+    /** Whether a caller's connection has the URL and the user of the starter's. Requires an earlier check. */
+    public boolean hasSameLogin(Session caller) {
+        return callers.loginOf(caller).equals(route().login());
     }
 
-    private boolean hasTable(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            return statement.execute("select id from " + table + " where id = ''");
-        } catch (SQLException failure) {
-            if (connection.isClosed()) {
-                throw failure;
-            }
-            return false;
-        }
+    /** Whether a caller's connection can read a table of this qualified name, which may be a copy on another server. */
+    public boolean sees(Session caller, String table) {
+        return callers.sees(caller, route(), table);
     }
 
     private void abortKeptConnections() {
@@ -389,16 +162,171 @@ public final class OwnConnections implements Connections, AutoCloseable {
         }
     }
 
-    private static void closePool(@Nullable Route closed) {
-        ConnectionPool pool = closed == null ? null : closed.pool();
-        if (pool != null) {
-            pool.close();
+    private void requireDestination(State used, Connection own) throws SQLException {
+        Destination found = destinations.get(own);
+        if (found == null) {
+            found = Destination.of(own);
+            destinations.put(own, found);
+        }
+        require(used, found.equals(used.route().destination()));
+    }
+
+    private static void require(State used, boolean leadsThere) throws SQLException {
+        if (!leadsThere) {
+            used.isOutdated().set(true);
+            throw new OtherDestinationException();
         }
     }
 
-    @Override
-    public void close() {
-        isClosed = true;
-        closePool(route.get());
+    /** The access of one feature. */
+    public final class Share implements Connections, AutoCloseable {
+
+        private final Priority priority;
+        private final String table;
+        private final Consumer<String> onFallback;
+        private final WarningLimit warning = new WarningLimit();
+        private volatile Runnable precondition = () -> {};
+
+        private Share(Priority priority, String table, Consumer<String> onFallback) {
+            this.priority = priority;
+            this.table = table;
+            this.onFallback = onFallback;
+        }
+
+        /** Keeps idle connections open until {@link #close}, even outside an application context. */
+        public Share retain() {
+            pool.retain(this);
+            return this;
+        }
+
+        /** Sets a check that runs before each use, and throws an exception while the database must not be used. */
+        public void requireFirst(Runnable check) {
+            precondition = check;
+        }
+
+        @Override
+        public <T> T execute(Purpose purpose, Duration timeout, ConnectionWork<T> work) throws SQLException {
+            precondition.run();
+            try {
+                return executeOn(routes.get(), purpose, timeout, work);
+            } catch (OtherDestinationException beforeTheWork) {
+                return executeOn(routes.get(), purpose, timeout, work);
+            }
+        }
+
+        private <T> T executeOn(State used, Purpose purpose, Duration timeout, ConnectionWork<T> work)
+                throws SQLException {
+            String problem = used.route().problemWith(table);
+            if (problem == null) {
+                Request request = new Request(
+                        used.origin(), purpose == Purpose.RENEWAL ? Priority.RENEWAL : priority, purpose, timeout);
+                try {
+                    return requireNoSwitchSince(used, pool.execute(request, connection -> {
+                        requireDestination(used, connection);
+                        return work.execute(connection);
+                    }));
+                } catch (SQLException failure) {
+                    if (!SqlErrors.isLoginRefused(failure)) {
+                        throw failure;
+                    }
+                    problem = "the database refused an additional connection: " + failure.getMessage();
+                    routes.fallBack(used, problem);
+                }
+            }
+            if (warning.once()) {
+                onFallback.accept(problem);
+            }
+            return requireNoSwitchSince(used, borrowed.execute(purpose, timeout, connection -> {
+                require(used, used.route().destination().isDatabaseOf(connection));
+                return work.execute(connection);
+            }));
+        }
+
+        /** An answer of the former database must not be taken for one of the new database. */
+        private <T> T requireNoSwitchSince(State used, T result) throws SQLException {
+            if (!routes.leadsTo(used.route().destination())) {
+                throw new SQLTransientConnectionException(
+                        "The DataSource has switched to another database during this call.");
+            }
+            return result;
+        }
+
+        /** Returns a connection that the caller may keep, and must close. A switch to another database aborts it. */
+        public Connection open() throws SQLException {
+            State used = routes.get();
+            boolean isOwn = used.route().problemWith(table) == null;
+            Connection connection = isOwn ? used.origin().open() : borrowed.open();
+            try {
+                if (isOwn) {
+                    requireDestination(used, connection);
+                }
+                keptConnections.add(connection);
+                return connection;
+            } catch (SQLException | RuntimeException failure) {
+                JdbcUtils.closeConnection(connection);
+                throw failure;
+            }
+        }
+
+        @Override
+        public @Nullable String describeBottleneck() {
+            return borrowed.describeBottleneck();
+        }
+
+        /** Whether the last check has found that calls can bypass the application's pool. */
+        public boolean bypassesPool() {
+            State known = routes.last();
+            return known != null && known.route().problemWith(table) == null;
+        }
+
+        /**
+         * Notices a switch before a caller's connection is used.
+         *
+         * @throws PendingLookupException if the caller must return its connection first
+         */
+        public void follow(Session caller) {
+            try {
+                if (routes.getFor(caller, callers.isNew(caller)) == null) {
+                    throw new PendingLookupException(table, routes::awaitCheck);
+                }
+                callers.add(caller);
+            } catch (SQLException failure) {
+                throw new CannotGetJdbcConnectionException("Failed to find out where the DataSource leads", failure);
+            }
+        }
+
+        /** Repeats a read for a caller that holds a connection, which the read may be waiting for. */
+        public <T> T refreshForCaller(CachedRead<T> read) {
+            T value = isCurrent() && bypassesPool() ? read.refresh() : read.tryRefresh();
+            if (value == null) {
+                throw new PendingLookupException(table, read::refresh);
+            }
+            return value;
+        }
+
+        /** Whether a caller's connection reaches the table of this qualified name that the starter's connections do. */
+        public boolean reaches(Session caller, String qualifiedTable) {
+            Route route = route();
+            return sees(caller, qualifiedTable) && callers.isOnServerOf(caller, route, this::readServer);
+        }
+
+        private String readServer() {
+            return refreshForCaller(new CachedRead<>(() -> {
+                try {
+                    return execute(
+                            Purpose.READ,
+                            Timeouts.DEFAULT_TIMEOUT,
+                            own -> Session.on(own, CallerConnections::serverOf));
+                } catch (SQLException failure) {
+                    throw new CannotGetJdbcConnectionException(
+                            "Failed to find out where the DataSource leads", failure);
+                }
+            }));
+        }
+
+        @Override
+        public void close() {
+            pool.release(this);
+        }
     }
 }

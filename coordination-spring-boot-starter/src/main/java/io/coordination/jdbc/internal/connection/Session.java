@@ -13,8 +13,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Runs statements on one connection. Valid only during the call of {@link Database} that has provided it. */
+/** Runs statements on one connection. Valid only during the call that has provided it. */
 public final class Session extends JdbcTemplate {
 
     private final Connection connection;
@@ -22,9 +26,36 @@ public final class Session extends JdbcTemplate {
     private BiConsumer<Connection, SQLException> failureListener = (failed, failure) -> {};
 
     /** @param dataSource provides this connection on the calling thread */
-    Session(DataSource dataSource, Connection connection) {
+    private Session(DataSource dataSource, Connection connection) {
         super(dataSource, true);
         this.connection = connection;
+    }
+
+    /** Runs statements on a connection. The timeout of the caller's transaction does not apply, as to a commit. */
+    public static <T> T on(Connection connection, Function<Session, T> statements) {
+        // Without the binding, Spring would tie the session to the calling thread's transaction
+        DataSource key = new ThreadBoundDataSource();
+        TransactionSynchronizationManager.bindResource(key, new ConnectionHolder(connection));
+        try {
+            return statements.apply(new Session(key, connection));
+        } finally {
+            TransactionSynchronizationManager.unbindResource(key);
+        }
+    }
+
+    /** Like {@link #on}, with a temporary network timeout unless the connection has one. */
+    public static <T> T onCallers(Connection connection, Function<Session, T> statements) {
+        return on(connection, session -> session.withTimeout(statements));
+    }
+
+    /** Like {@link #onCallers}, in the calling thread's transaction on the data source, and under its timeout. */
+    public static <T> T inTransaction(DataSource dataSource, Function<Session, T> statements) {
+        Connection connection = DataSourceUtils.getConnection(dataSource);
+        try {
+            return new Session(dataSource, connection).withTimeout(statements);
+        } finally {
+            DataSourceUtils.releaseConnection(connection, dataSource);
+        }
     }
 
     public Dialect dialect() {
@@ -52,8 +83,7 @@ public final class Session extends JdbcTemplate {
         return super.translateException(task, sql, failure);
     }
 
-    /** Runs statements with a temporary network timeout, unless the connection has one. */
-    <T> T withTimeout(Function<Session, T> statements) {
+    private <T> T withTimeout(Function<Session, T> statements) {
         return ask(open -> Timeouts.runWithTimeout(open, () -> statements.apply(this)));
     }
 
@@ -78,12 +108,8 @@ public final class Session extends JdbcTemplate {
     }
 
     /** Unlike {@link #url}, it depends on the parameters, which may select a schema. */
-    public int urlHash() {
+    int urlHash() {
         return ask(open -> Objects.hashCode(open.getMetaData().getURL()));
-    }
-
-    public String catalogName() {
-        return ask(open -> String.valueOf(open.getCatalog()));
     }
 
     /** Empty if the database is not supported. */
@@ -101,6 +127,20 @@ public final class Session extends JdbcTemplate {
             return question.execute(connection);
         } catch (SQLException failure) {
             throw translateException("Inspecting a connection", null, failure);
+        }
+    }
+
+    /** Has only the connection that is bound to it. */
+    private static final class ThreadBoundDataSource extends AbstractDataSource {
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            throw new SQLException("A session must not be used after its call has returned.");
+        }
+
+        @Override
+        public Connection getConnection(String username, String password) throws SQLException {
+            return getConnection();
         }
     }
 }

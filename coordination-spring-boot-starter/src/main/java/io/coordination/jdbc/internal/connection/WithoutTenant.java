@@ -5,25 +5,22 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /** Runs a call on a thread without thread-locals, so that a data source cannot choose the database of the caller's tenant. */
 final class WithoutTenant {
 
-    private final Executor workers = Workers.onDemand("coordination-connections");
+    private static final Executor WORKERS = Workers.onDemand("coordination-connections");
+
+    private WithoutTenant() {}
 
     /** Waits uninterruptibly, because a connection that arrives later would never be closed. */
-    <T> T call(SqlCall<T> call) throws SQLException {
+    static <T> T call(SqlCall<T> call) throws SQLException {
         return await(start(call));
     }
 
-    <T> T get(Supplier<T> supplier) {
-        return start(supplier::get).join();
-    }
-
-    <T> CompletableFuture<T> start(SqlCall<T> call) {
+    static <T> CompletableFuture<T> start(SqlCall<T> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        workers.execute(() -> {
+        WORKERS.execute(() -> {
             try {
                 result.complete(call.run());
             } catch (SQLException | RuntimeException | Error failure) {

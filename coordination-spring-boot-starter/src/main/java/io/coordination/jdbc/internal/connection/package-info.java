@@ -1,5 +1,6 @@
 /**
- * The only package that opens, borrows and returns connections. Start at {@code Database}.
+ * The only package that opens, borrows and returns connections. Start at {@code Database} and
+ * {@code OwnConnections}.
  *
  * <p>If the application switches to another database, each feature follows with its next call, and all leases end at
  * once. If only the schema changes behind a data source that hides its pool, each lease ends at its next renewal

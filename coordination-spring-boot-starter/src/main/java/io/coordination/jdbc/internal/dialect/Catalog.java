@@ -1,7 +1,9 @@
 package io.coordination.jdbc.internal.dialect;
 
+import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
 
@@ -57,5 +59,28 @@ public enum Catalog {
     /** Returns SQL for the schema that the connection has selected, in the collation of the starter's columns. */
     public String currentSchemaSql() {
         return this == MYSQL ? "convert(database() using utf8mb4) collate utf8mb4_bin" : "current_schema";
+    }
+
+    /** Selects a schema while the statements run. */
+    public <T> T callInSchema(JdbcOperations jdbc, String schema, Supplier<T> statements) {
+        String query = this == POSTGRESQL ? "show search_path" : "select " + currentSchemaSql();
+        String former = String.valueOf(jdbc.queryForObject(query, String.class));
+        select(jdbc, this == POSTGRESQL ? '"' + schema.replace("\"", "\"\"") + '"' : schema);
+        try {
+            return statements.get();
+        } finally {
+            select(jdbc, former);
+        }
+    }
+
+    private void select(JdbcOperations jdbc, String path) {
+        jdbc.execute((Connection connection) -> {
+            switch (this) {
+                case POSTGRESQL -> new Sql("select set_config('search_path', ?, false)", path).executeOn(connection);
+                case MYSQL -> connection.setCatalog(path);
+                case H2 -> connection.setSchema(path);
+            }
+            return path;
+        });
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
@@ -124,11 +125,12 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return null;
     }
 
-    /** Returns a statement that sets a short row lock timeout on a dedicated connection, or null if {@link #update} and
-     * the grants set it themselves.
+    /**
+     * Returns the statements that give a dedicated connection short timeouts for row locks and idle transactions. Empty
+     * if {@link #update}, the grants and {@link #beginStatements} set them.
      */
-    default @Nullable String shortLockTimeout() {
-        return null;
+    default List<String> dedicatedConnectionSettings() {
+        return List.of();
     }
 
     /** Limits the wait for a locked row outside the caller's transaction, if the database has no limit of its own. */
@@ -232,17 +234,15 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return List.of("begin");
     }
 
+    /** Like {@link #beginStatements}, for a transaction whose locking reads lock no gaps on MariaDB and MySQL. */
+    default List<String> beginWithoutGapLocks(Commit commit) {
+        return Stream.concat(beginBulkStatements().stream(), settingStatements(commit).stream())
+                .toList();
+    }
+
     /** Returns the statements that begin a transaction that may read many rows without locking them. */
     default List<String> beginBulkStatements() {
         return List.of("begin");
-    }
-
-    /**
-     * Returns a statement that makes the server end idle transactions on a dedicated connection, or null if
-     * {@link #beginStatements} handles this or the database does not support it.
-     */
-    default @Nullable String idleTransactionTimeout() {
-        return null;
     }
 
     /** Returns the statements before and after a transaction that limit its idle time, or none if nothing is needed. */

@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.util.StringUtils;
@@ -38,8 +39,8 @@ record H2Dialect() implements Dialect {
     }
 
     @Override
-    public String shortLockTimeout() {
-        return "set lock_timeout 500";
+    public List<String> dedicatedConnectionSettings() {
+        return List.of("set lock_timeout 500");
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.dialect;
 
-import io.coordination.jdbc.internal.connection.SetupException;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;

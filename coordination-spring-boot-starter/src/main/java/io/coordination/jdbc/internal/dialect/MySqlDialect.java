@@ -35,6 +35,12 @@ public record MySqlDialect() implements Dialect {
     /** Makes a write return a generated key, without changing the last one that the application has generated. */
     public static final String REFUSAL = "last_insert_id(greatest(last_insert_id(), 1))";
 
+    /**
+     * Only MariaDB executes the SQL comment. MySQL has no idle transaction timeout, only one for all idle connections;
+     * the starter's pool closes idle connections before that timeout expires.
+     */
+    private static final String IDLE_TIMEOUTS = "set session wait_timeout = 90 /*M! , idle_transaction_timeout = 5 */";
+
     private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
             + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
 
@@ -131,8 +137,8 @@ public record MySqlDialect() implements Dialect {
     }
 
     @Override
-    public String shortLockTimeout() {
-        return "set session innodb_lock_wait_timeout = 1";
+    public List<String> dedicatedConnectionSettings() {
+        return List.of("set session innodb_lock_wait_timeout = 1", IDLE_TIMEOUTS);
     }
 
     /** Rejects SQL modes that change the meaning of the statements. ORACLE implies SIMULTANEOUS_ASSIGNMENT. */
@@ -172,22 +178,11 @@ public record MySqlDialect() implements Dialect {
         return List.of("set transaction isolation level read committed", "begin");
     }
 
-    /**
-     * Only MariaDB executes the SQL comment. MySQL has no idle transaction timeout, only one for all idle connections;
-     * the starter's pool closes idle connections before that timeout expires.
-     */
-    @Override
-    public String idleTransactionTimeout() {
-        return "set session wait_timeout = 90 /*M! , idle_transaction_timeout = 5 */";
-    }
-
     /** Without this, the rows of an instance that is cut off would stay locked on MySQL for the whole {@code wait_timeout}. */
     @Override
     public List<String> idleLimitStatements(JdbcOperations jdbc) {
         boolean isDedicated = DEDICATED.containsKey(jdbc.execute(DriverTransactionStatus::unwrap));
-        return isDedicated && !isMariaDb(jdbc)
-                ? List.of("set session wait_timeout = 5", idleTransactionTimeout())
-                : List.of();
+        return isDedicated && !isMariaDb(jdbc) ? List.of("set session wait_timeout = 5", IDLE_TIMEOUTS) : List.of();
     }
 
     @Override
@@ -239,6 +234,17 @@ public record MySqlDialect() implements Dialect {
         return "`"
                 + Objects.requireNonNull(jdbc.queryForObject("select database()", String.class))
                         .replace("`", "``") + "`." + table;
+    }
+
+    /** A query of the table itself would begin the transaction, which then rejects {@code set transaction}. */
+    @Override
+    public boolean reachesTable(JdbcOperations jdbc, String table, String catalog) {
+        int dot = table.lastIndexOf('.');
+        return !jdbc.queryForList(
+                        "select 1 from information_schema.tables where table_schema = ? and table_name = ?",
+                        table.substring(0, dot).replaceAll("^`|`$", "").replace("``", "`"),
+                        table.substring(dot + 1))
+                .isEmpty();
     }
 
     @Override

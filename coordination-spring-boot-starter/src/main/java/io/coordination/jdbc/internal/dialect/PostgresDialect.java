@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -185,8 +184,7 @@ public record PostgresDialect() implements Dialect {
 
     @Override
     public List<String> beginStatements(Commit commit) {
-        return Stream.concat(beginBulkStatements().stream(), settingStatements(commit).stream())
-                .toList();
+        return beginWithoutGapLocks(commit);
     }
 
     @Override

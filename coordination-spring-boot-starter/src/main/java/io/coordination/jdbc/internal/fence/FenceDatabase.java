@@ -6,10 +6,9 @@ import io.coordination.jdbc.internal.connection.ConnectionGroup;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.OwnConnections;
-import io.coordination.jdbc.internal.connection.PendingLookupException;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.SeveralWriters;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.schema.Feature;
@@ -22,14 +21,9 @@ import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
-import java.sql.Connection;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -59,31 +53,26 @@ public final class FenceDatabase implements AutoCloseable {
     }
 
     /** @param problem why the table is not used, or not fully; otherwise empty */
-    private record Setup(
-            Dialect dialect, String login, @Nullable FenceRows rows, boolean canRaise, String problem) {}
+    private record Setup(Dialect dialect, @Nullable FenceRows rows, boolean canRaise, String problem) {}
 
     final FenceTable table;
     final FenceWaits waits;
+    final boolean detectsCaughtDeadlocks;
 
     private final @Nullable DataSource dataSource;
     private final TableSet tables;
-    private final @Nullable OwnConnections connections;
+    private final @Nullable OwnConnections own;
+    private final OwnConnections.@Nullable Share connections;
     private final @Nullable Database outside;
-    private final CachedRead<Setup> setup = new CachedRead<>(this::outside, this::readSetup);
+    private final CachedRead<Setup> setup = new CachedRead<>(this::readSetup);
     private final SerialTask recheck =
             SerialTask.standalone("Reading the fence table", "coordination-fences", this::recheck);
     private final SerialTask sweeper;
     private final WarningLimit warning = new WarningLimit();
     private final AtomicBoolean isDown = new AtomicBoolean();
 
-    /** By the name of a transaction and of its locks. See {@link MarkerRow}. */
-    final Map<String, Boolean> toleratesMarkerRow = new ConcurrentHashMap<>();
-
     private volatile boolean hasRaised;
     private volatile String connectionProblem = "";
-
-    /** By physical connection, because tenants may share a URL but not their privileges. */
-    private final Map<Connection, Access> accesses = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** @param ofLocks has the table if the application has no single default database */
     public FenceDatabase(
@@ -91,21 +80,23 @@ public final class FenceDatabase implements AutoCloseable {
             @Nullable DataSource ofLocks,
             FenceTable table,
             FenceWaits waits,
+            boolean detectsCaughtDeadlocks,
             ConnectionGroup group,
             TimeSource time,
             Scheduler scheduler) {
         this.dataSource = dataSource == null ? null : KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.table = table;
         this.waits = waits;
+        this.detectsCaughtDeadlocks = detectsCaughtDeadlocks;
         this.tables = new TableSet(Feature.FENCE, table.name());
         DataSource target =
                 Optional.ofNullable(KnownDataSources.defaultTarget(dataSource)).orElse(ofLocks);
-        this.connections = target == null
+        this.own = target == null ? null : group.of(target);
+        this.connections = own == null
                 ? null
-                : new OwnConnections(
-                        target,
+                : own.share(
+                        Priority.LOCK,
                         table.name(),
-                        Dialect::idleTransactionTimeout,
                         reason ->
                                 connectionProblem = "The starter cannot open a connection of its own: " + reason + ".");
         this.outside = connections == null ? null : new Database(connections, TIMEOUT, tables);
@@ -115,9 +106,8 @@ public final class FenceDatabase implements AutoCloseable {
                 Workers.onDemand("coordination-sweeper"),
                 time,
                 scheduler);
-        if (connections != null) {
-            connections.onSwitch(setup::forget);
-            group.add(connections);
+        if (own != null) {
+            own.onSwitch(setup::forget);
             // Sweep soon, because an instance may not live for an hour
             sweeper.requestAfter(Duration.ofSeconds(ThreadLocalRandom.current().nextInt(150, 450)));
         }
@@ -162,13 +152,9 @@ public final class FenceDatabase implements AutoCloseable {
                         .getMessage());
             }
             warnOfSeveralWriters(jdbc, canRaise);
-            return new Setup(jdbc.dialect(), jdbc.login(), rows, canRaise, problem);
+            return new Setup(jdbc.dialect(), rows, canRaise, problem);
         });
-        Setup former = setup.getIfKnown();
 
-        if (former == null || !Objects.equals(former.rows(), found.rows())) {
-            accesses.clear();
-        }
         isDown.set(false);
         return found;
     }
@@ -184,25 +170,14 @@ public final class FenceDatabase implements AutoCloseable {
 
     /** Whether {@link #rows} and {@link #access} are valid. Takes no connection. */
     boolean isKnown() {
-        if (setup.isSwitched()) {
-            setup.forget();
-        }
-        return connections == null || setup.getIfKnown() != null;
+        return own == null || own.isCurrent() && setup.getIfKnown() != null;
     }
 
-    /** Reads the setup if it is unknown. Waits only briefly, because callers may hold all connections of the pool. */
+    /** Reads the setup if it is unknown. Waits only briefly for the pool, whose connections callers may all hold. */
     void lookUp() {
-        if (!isKnown() && setup.tryGetCurrent() == null) {
-            throw new PendingLookupException(table.name(), setup::refresh);
+        if (connections != null && !isKnown()) {
+            connections.refreshForCaller(setup);
         }
-    }
-
-    /** Like {@link #lookUp()}, but usually needs no further connection of the pool. */
-    void lookUp(Session caller) {
-        if (connections != null && !isKnown() && connections.verifyAgainst(caller)) {
-            setup.readOnCallingThread();
-        }
-        lookUp();
     }
 
     /** Returns why transactions in this database cannot be fenced. Returns null if they can, or if it does not respond. */
@@ -256,49 +231,30 @@ public final class FenceDatabase implements AutoCloseable {
     /** Returns null unless tokens can be raised on this connection. Needs no other connection. */
     @Nullable
     FenceRows raisableRowsOn(Session jdbc) {
-        Setup known = setup.getIfKnown();
-        return known != null && !isDown.get() && access(jdbc, known) == Access.DIRECT ? raisableRows() : null;
+        return !isDown.get() && knownAccess(jdbc) == Access.DIRECT ? raisableRows() : null;
     }
 
     /** Whether the data source would give the calling thread a connection of this database's pool. */
     boolean isSelectedBy(DataSource source) {
-        return setup.isSelectedBy(source);
-    }
-
-    /** Whether the connection is already known to have {@linkplain Access#DIRECT direct access}. */
-    boolean isDirect(Connection physical) {
-        return accesses.get(physical) == Access.DIRECT && isKnown();
+        return own != null && setup.getIfKnown() != null && own.isSelectedBy(source);
     }
 
     Access access(Session caller) {
-        Setup former = setup.getIfKnown();
-
-        if (former != null
-                && !setup.noticesSwitches()
-                && !accesses.containsKey(DriverTransactionStatus.unwrap(caller.connection()))
-                && !former.login().equals(caller.login())
-                && setup.tryRefresh() == null
-                && !isRouted()) {
-            throw new PendingLookupException(table.name(), setup::refresh);
+        // The connection of a router's tenant says nothing about the default database
+        if (connections != null && !(isRouted() && isKnown())) {
+            connections.follow(caller);
         }
-        lookUp(caller);
-        Setup known = setup.getIfKnown();
-        return known == null ? Access.NONE : access(caller, known);
+        lookUp();
+        return knownAccess(caller);
     }
 
-    private Access access(Session caller, Setup known) {
-        Connection physical = DriverTransactionStatus.unwrap(caller.connection());
-        Access access = Objects.requireNonNullElseGet(accesses.get(physical), () -> findAccess(caller, known));
-        accesses.put(physical, access);
-        return access;
-    }
-
-    private Access findAccess(Session caller, Setup known) {
-        FenceRows rows = known.rows();
-        boolean isDirect = known.login().equals(caller.login());
-        boolean reaches = rows != null
-                && caller.dialect().equals(known.dialect())
-                && ((isDirect && !isRouted()) || caller.dialect().reachesTable(caller, rows.table(), rows.catalog()));
+    private Access knownAccess(Session caller) {
+        FenceRows rows = rows();
+        if (own == null || rows == null) {
+            return Access.NONE;
+        }
+        boolean isDirect = own.hasSameLogin(caller);
+        boolean reaches = isDirect && !isRouted() || own.sees(caller, rows.table());
         return !reaches ? Access.NONE : isDirect ? Access.DIRECT : Access.UNCERTAIN;
     }
 
@@ -367,8 +323,5 @@ public final class FenceDatabase implements AutoCloseable {
     public void close() {
         sweeper.cancel();
         recheck.cancel();
-        if (connections != null) {
-            connections.close();
-        }
     }
 }

@@ -141,26 +141,6 @@ public enum FenceDialect {
         return "((" + row + " for update skip locked) is not null or (" + row + ") is null)";
     }
 
-    /** Only for MariaDB and MySQL. */
-    static Sql writeMarkerSql(String table, long firstId, long stamp, String now) {
-        return new Sql(
-                "insert into " + table + " (id, stamp, used_at) values (? + connection_id(), ?, " + now
-                        + ") on duplicate key update stamp = values(stamp), used_at = values(used_at)",
-                firstId,
-                stamp);
-    }
-
-    static Object countSetStatements(JdbcOperations jdbc) {
-        return jdbc.queryForList("show session status like 'Com_set_option'");
-    }
-
-    static Sql findMarkerSql(String table, long firstId, long stamp) {
-        return new Sql(
-                "select 1 from " + table + " marker where marker.id = ? + connection_id() and marker.stamp = ?",
-                firstId,
-                stamp);
-    }
-
     public boolean hasAdvisoryLocks() {
         return this != OTHER;
     }

@@ -28,39 +28,32 @@ import org.springframework.dao.DataAccessException;
  * @param table qualified with its schema, so that it is found if a tenant changes the connection's schema
  * @param location tells the table from one with the same name on another server
  * @param hasUsedAt false if the table has not been updated since release 0.3
- * @param markerTable the table of the {@link MarkerRow}s; empty if it is missing, or the database needs none
  * @param writePrefix lets a statement change a row that is newer than the snapshot of its transaction
  * @param noWaitPrefix see {@link FenceDialect#noWaitPrefix}
  */
 public record FenceRows(
         String table,
-        String catalog,
         String location,
         String application,
         TableFormat format,
         boolean hasUsedAt,
-        String markerTable,
+
         String writePrefix,
         String noWaitPrefix) {
 
     public static final List<String> KEY_COLUMNS = List.of("lock_name", "lock_key");
 
-    private static final String MARKER_SUFFIX = "_marker";
     private static final int MAX_ROWS = 500;
     private static final long RETENTION_MILLIS = Duration.ofDays(1).toMillis();
 
     static FenceRows of(Session jdbc, FenceTable table) {
         String name = table.name().contains(".") ? table.name() : jdbc.dialect().qualify(jdbc, table.name());
-        boolean hasMarkers = FenceDialect.of(jdbc.dialect()) == FenceDialect.MYSQL
-                && jdbc.catalog().orElseThrow().hasTable(jdbc, table.name() + MARKER_SUFFIX);
         return new FenceRows(
                 name,
-                jdbc.catalogName(),
                 name + " as " + jdbc.login(),
                 table.application(),
                 TableFormat.of(jdbc, table.name(), table.application()),
                 TableFormat.hasColumn(jdbc, table.name(), "used_at"),
-                hasMarkers ? name + MARKER_SUFFIX : "",
                 FenceDialect.of(jdbc.dialect()).writePrefix(jdbc),
                 FenceDialect.of(jdbc.dialect()).noWaitPrefix(jdbc));
     }
@@ -280,12 +273,9 @@ public record FenceRows(
 
     /** Deletes the unused rows. Rows that only the guard uses stay. */
     void sweep(Database database) {
-        Function<Dialect, Sql> isUnused = dialect -> new Sql("used_at < " + nowMillis() + " - " + RETENTION_MILLIS);
         if (hasUsedAt) {
-            new RowSweep(database, table, isUnused).run();
-        }
-        if (!markerTable.isEmpty()) {
-            new RowSweep(database, markerTable, isUnused).run();
+            new RowSweep(database, table, dialect -> new Sql("used_at < " + nowMillis() + " - " + RETENTION_MILLIS))
+                    .run();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.RollbackBehavior;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.lock.Claim;
+import io.coordination.jdbc.internal.lock.FencedGrants;
 import io.coordination.jdbc.internal.lock.LeaseRow;
 import io.coordination.jdbc.internal.lock.TakeRules;
 import io.coordination.lock.LeaseRequest;
@@ -27,7 +28,7 @@ import org.springframework.dao.DataAccessException;
  * store does not see the options of a caller, so this applies to locks whose last lease was fenced. {@link TokenRaiser}
  * raises each token that is missed here. Thread-safe.
  */
-public final class GrantRaiser {
+public final class GrantRaiser implements FencedGrants {
 
     private static final int MAX_ENTRIES = 10_000;
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
@@ -55,7 +56,7 @@ public final class GrantRaiser {
         return fence;
     }
 
-    /** Whether the next lease of this lock is expected to be fenced. */
+    @Override
     public boolean isFenced(Resource resource) {
         return fencedNames.contains(resource.name());
     }
@@ -67,7 +68,7 @@ public final class GrantRaiser {
         }
     }
 
-    /** Tries to acquire the locks, and returns their rows. Returns null if the caller must do that without a raise. */
+    @Override
     public @Nullable List<LeaseRow> tryTake(
             Session jdbc, TakeRules rules, List<LeaseRequest> requests, List<Claim> claims) {
         Map<String, LeaseRequest> fenced = new HashMap<>();

@@ -1,8 +1,8 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.TransactionAbortedException;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -10,6 +10,7 @@ import io.coordination.jdbc.internal.schema.HighWaterMarkUpdate;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.Collection;
@@ -55,10 +56,11 @@ public final class HighWaterMarks {
     private volatile @Nullable TableFormat format;
 
     private HighWaterMarks(DataSource dataSource, Layout layout) {
-        this.transaction = new CallersTransaction(dataSource, layout.table());
+        OwnConnections own = OwnConnections.of(dataSource);
+        this.transaction = new CallersTransaction(own, layout.table());
         this.layout = layout;
         this.database = layout.table().in(dataSource, Timeouts.DEFAULT_TIMEOUT);
-        this.location = new TableLocation(database, table());
+        this.location = new TableLocation(own, layout.table(), table());
     }
 
     public static List<HighWaterMarks> forDataSources(Collection<DataSource> dataSources, Layout layout) {

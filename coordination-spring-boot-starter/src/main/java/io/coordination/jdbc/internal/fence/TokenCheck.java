@@ -1,13 +1,12 @@
 package io.coordination.jdbc.internal.fence;
 
-import io.coordination.TransactionAbortedException;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
 import io.coordination.jdbc.internal.transaction.AfterEnd;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import java.sql.Connection;
 import java.sql.Savepoint;
@@ -17,16 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /** The second step of fencing: a commit requires its tokens to be the highest, and later holders wait until it is done. */
-record TokenCheck(
-        FenceDatabase database,
-        TokenRaiser raiser,
-        ThreadTransaction transaction,
-        List<LeaseFence> fences,
-        @Nullable MarkerRow marker) {
+record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction transaction, List<LeaseFence> fences) {
 
     /** @param isStrict whether the transaction cannot change a row that is newer than its snapshot */
     void run(Session jdbc, Access access, boolean isStrict) {
@@ -67,7 +60,7 @@ record TokenCheck(
         } catch (DataAccessException failure) {
             throw database.explain(failure);
         }
-        throw marker == null || marker.isStored(jdbc) ? refuse() : new TransactionAbortedException(transaction.name());
+        throw refuse();
     }
 
     /**
@@ -89,12 +82,7 @@ record TokenCheck(
     }
 
     private boolean passes(Session jdbc, Sql check) {
-        boolean hasPassed =
-                countChanges(jdbc, marker == null ? check : check.add(marker.conditionSuffix())) == fences.size();
-        if (hasPassed && marker != null) {
-            marker.confirm();
-        }
-        return hasPassed;
+        return countChanges(jdbc, check) == fences.size();
     }
 
     private void requireNoLaterToken(FenceRows rows) {

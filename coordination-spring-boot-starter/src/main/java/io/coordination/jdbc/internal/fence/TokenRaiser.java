@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.fence;
 
-import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.RequestBatcher;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
@@ -61,7 +60,7 @@ public final class TokenRaiser {
 
     /** For a read outside a transaction whose connection is known, which lets the fallback protect it too. */
     public void beforeRead(Connection connection, List<FenceableLease> leases) {
-        Database.callOnCallers(connection, jdbc -> prepare(jdbc, database.access(jdbc), fencesOf(leases)));
+        Session.onCallers(connection, jdbc -> prepare(jdbc, database.access(jdbc), fencesOf(leases)));
     }
 
     /** Raises the tokens unless the database fails, because the work under a lock may not need that database. */

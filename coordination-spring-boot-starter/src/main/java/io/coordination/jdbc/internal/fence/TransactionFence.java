@@ -1,10 +1,11 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.TransactionAbortedException;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
+import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.fence.FenceDatabase.Access;
 import io.coordination.jdbc.internal.fence.LeaseFence.Token;
 import io.coordination.jdbc.internal.transaction.AfterEnd;
@@ -76,7 +77,6 @@ public final class TransactionFence {
 
     private String preparedUrl = "";
     private boolean isCheckScheduled;
-    private @Nullable MarkerRow marker;
 
     private TransactionFence(
             TokenRaiser raiser, ThreadTransaction transaction, DataSource dataSource, Problems problems) {
@@ -101,11 +101,9 @@ public final class TransactionFence {
     /** Returns how the snapshot of the thread's transaction relates to a lease that has joined it. */
     public static Snapshot snapshotFor(Resource resource, FencingToken token) {
         ThreadTransaction transaction = ThreadTransaction.open();
-        if (transaction == null) {
-            return Snapshot.UNKNOWN;
-        }
-        MarkerRow.onInnerLock(transaction);
-        return snapshots(transaction).getOrDefault(new Token(resource, token), Snapshot.UNKNOWN);
+        return transaction == null
+                ? Snapshot.UNKNOWN
+                : snapshots(transaction).getOrDefault(new Token(resource, token), Snapshot.UNKNOWN);
     }
 
     private static Map<Token, Snapshot> snapshots(ThreadTransaction transaction) {
@@ -129,28 +127,14 @@ public final class TransactionFence {
         List<LeaseFence> added = raiser.fencesOf(leases);
         if (prepare(added)) {
             add(added);
-            if (!transaction.isReadOnly() && !connection.isUnused()) {
-                writeMarker();
-            }
-            watch();
-        }
-    }
 
-    private void writeMarker() {
-        MarkerRow written = MarkerRow.tryWrite(database, transaction, fences.keySet());
-        if (written != null) {
-            marker = written;
-            // The check usually confirms the marker, which then needs no query
-            transaction.watch(() -> {
-                check();
-                return call(written::isStored);
-            });
+            watch();
         }
     }
 
     /** Makes the commit fail if the database rolls back on its own. Leaves an unused lazy connection alone. */
     public void watch() {
-        if (!connection.isUnused()) {
+        if (database.detectsCaughtDeadlocks && !connection.isUnused()) {
             transaction.watch();
         }
     }
@@ -182,12 +166,7 @@ public final class TransactionFence {
 
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
     private boolean prepare(List<LeaseFence> added) {
-        if (!connection.isUnused()
-                && database.isDirect(connection.physical())
-                && database.isUsedBy(transaction)
-                && raiser.unraised(added).isEmpty()) {
-            return true;
-        }
+
         if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) {
             raiser.tryRaise(added);
         }
@@ -211,8 +190,11 @@ public final class TransactionFence {
     private boolean prepareLazy(List<LeaseFence> added) {
         try {
             return (database.isSelectedBy(dataSource) && raiser.unraised(added).isEmpty())
-                    || new CallersTransaction(dataSource, Database.Explainer.NONE)
-                            .runOutside(jdbc -> prepare(jdbc, added));
+                    || new Database(
+                                    BorrowedConnections.ofCaller(dataSource),
+                                    Timeouts.DEFAULT_TIMEOUT,
+                                    Database.Explainer.NONE)
+                            .call(jdbc -> prepare(jdbc, added));
         } catch (RuntimeException failure) {
             // A router may refuse a thread that has no tenant yet
             if (preparedUrl.isEmpty() && KnownDataSources.isRouted(dataSource)) {
@@ -329,9 +311,6 @@ public final class TransactionFence {
     }
 
     private void check() {
-        if (!isCheckScheduled) {
-            return;
-        }
         isCheckScheduled = false;
         // Another thread has taken over such a lease, and has closed it
         fences.keySet().removeIf(fence -> fence.lease.isReleased() && fence.lease.isAcquiredByCallingThread());
@@ -362,8 +341,7 @@ public final class TransactionFence {
                 groups.computeIfAbsent(kind, unused -> new ArrayList<>()).add(fence);
             }
             groups.forEach((kind, group) -> FenceRows.split(group)
-                    .forEach(part ->
-                            new TokenCheck(database, raiser, transaction, part, marker).run(jdbc, kind, isStrict)));
+                    .forEach(part -> new TokenCheck(database, raiser, transaction, part).run(jdbc, kind, isStrict)));
             return access;
         });
         checked.forEach(fence -> fence.hasCommitted = true);

@@ -1,7 +1,6 @@
 package io.coordination.jdbc.internal.lock;
 
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.lock.WaiterRows.Waiter;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseRelease;
@@ -41,7 +40,7 @@ public final class LeaseProtocol {
     private static final int MAX_GRANTED_WITH_QUEUE = 10_000;
 
     private final LockRows rows;
-    private final GrantRaiser raiser;
+    private final FencedGrants raiser;
     private final WaiterRows waiters;
     private final boolean wakeUpsReachAllInstances;
     private final BooleanSupplier receivesWaiterNotifications;
@@ -64,7 +63,7 @@ public final class LeaseProtocol {
     private final Map<Waiter, String> notifiedHolders = new ConcurrentHashMap<>();
 
     /** @param wakeUps null if wake-ups are not available */
-    public LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps, GrantRaiser raiser) {
+    public LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps, FencedGrants raiser) {
         this.raiser = raiser;
         this.rows = rows;
         this.canWake = () -> wakeUps != null && wakeUps.canSend();

@@ -6,7 +6,6 @@ import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
-import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.lock.LeaseBatches;
 import io.coordination.lock.LeaseRequest;
@@ -100,7 +99,7 @@ public final class LockRows {
 
     /** Also raises the tokens of fenced locks where possible. Each request has its claim at the same index. */
     Map<String, LeaseRow> tryAcquire(
-            Session jdbc, List<LeaseRequest> requests, List<Claim> claims, GrantRaiser raiser) {
+            Session jdbc, List<LeaseRequest> requests, List<Claim> claims, FencedGrants raiser) {
         List<LeaseRow> taken = raiser.tryTake(jdbc, rules, requests, claims);
         return taken == null ? tryAcquire(jdbc, claims) : rowsById(taken);
     }

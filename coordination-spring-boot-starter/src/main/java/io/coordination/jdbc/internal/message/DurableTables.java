@@ -11,6 +11,7 @@ import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -20,7 +21,6 @@ import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.schema.TableStatus;
-import io.coordination.jdbc.internal.timer.TimerMark;
 import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.StringUtils;
 
@@ -69,11 +68,12 @@ public final class DurableTables {
 
     private final TableSet tables;
     private final Database database;
+    private final Database urgentDatabase;
     private final Database bulkDatabase;
 
-    /** @param connections the connections for short statements */
+    /** The two sources of connections are for short statements. */
     public DurableTables(
-            OutboxTable outbox, String cluster, DataSource applicationDataSource, Connections connections) {
+            OutboxTable outbox, String cluster, OwnConnections own, Connections background, Connections urgent) {
         log = outbox.name() + "_log";
         cursor = outbox.name() + "_cursor";
         delivery = outbox.name() + "_delivery";
@@ -85,10 +85,11 @@ public final class DurableTables {
         pauseScope = id("", "pauses");
         timerMark = new TimerMark(cursor, id("", "timers"));
         tables = new TableSet(Feature.TOPICS, outbox.name());
-        database = new Database(connections, TIMEOUT, tables);
-        bulkDatabase = tables.in(applicationDataSource, BULK_TIMEOUT);
-        headers = new HeadersColumn(database, List.of(log, deadLetter));
-        location = new TableLocation(database, log);
+        database = new Database(background, TIMEOUT, tables);
+        urgentDatabase = new Database(urgent, TIMEOUT, tables);
+        bulkDatabase = tables.in(own.dataSource(), BULK_TIMEOUT);
+        headers = new HeadersColumn(urgentDatabase, List.of(log, deadLetter));
+        location = new TableLocation(own, tables, log);
     }
 
     /** Returns the columns that {@link #mapLogEntry} reads, of the log with the alias {@code l}. */
@@ -159,24 +160,22 @@ public final class DurableTables {
 
     /** Runs statements in a transaction, which may be retried after a deadlock. */
     public <T> T inTransaction(Commit commit, Function<Statements, T> body) {
-        return inTransaction(Purpose.OTHER, commit, body);
+        return prepared(database).inOwnTransaction(dialect -> dialect.beginStatements(commit), body);
     }
 
-    <T> T inTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return prepared(database).inOwnTransaction(purpose, dialect -> dialect.beginStatements(commit), body);
+    /** Runs a durable transaction that does not queue behind the work of listeners. */
+    <T> T inUrgentTransaction(Function<Statements, T> body) {
+        return prepared(urgentDatabase).inOwnTransaction(dialect -> dialect.beginStatements(Commit.DURABLE), body);
     }
 
     /** Runs a short, durable transaction whose locking reads lock no gaps on MariaDB and MySQL. */
     public <T> T inReadCommittedTransaction(Function<Statements, T> body) {
-        Function<Dialect, List<String>> begin = dialect -> Stream.concat(
-                        dialect.beginBulkStatements().stream(), dialect.settingStatements(Commit.DURABLE).stream())
-                .toList();
-        return prepared(database).inOwnTransaction(Purpose.OTHER, begin, body);
+        return prepared(database).inOwnTransaction(dialect -> dialect.beginWithoutGapLocks(Commit.DURABLE), body);
     }
 
     /** Runs a transaction that may change millions of rows. */
     public <T> T runInBulkTransaction(Function<Statements, T> body) {
-        return prepared(bulkDatabase).inOwnTransaction(Purpose.OTHER, Dialect::beginBulkStatements, body);
+        return prepared(bulkDatabase).inOwnTransaction(Dialect::beginBulkStatements, body);
     }
 
     /** Runs statements that do not need a shared transaction. */

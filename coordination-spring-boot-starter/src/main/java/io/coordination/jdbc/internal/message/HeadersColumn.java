@@ -23,7 +23,7 @@ public final class HeadersColumn {
 
     public HeadersColumn(Database database, List<String> tables) {
         this.tables = tables;
-        this.exists = new CachedRead<>(() -> database, () -> {
+        this.exists = new CachedRead<>(() -> {
             boolean isFound = database.call(
                     jdbc -> tables.stream().allMatch(table -> TableFormat.hasColumn(jdbc, table, "headers")));
             checkedAt = System.nanoTime();

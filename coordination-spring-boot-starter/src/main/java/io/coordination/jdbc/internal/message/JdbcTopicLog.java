@@ -6,7 +6,6 @@ import io.coordination.channel.Body;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
 import io.coordination.durable.TopicLog.AddedMessage;
-import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
@@ -113,14 +112,10 @@ public final class JdbcTopicLog implements TopicLog {
         foreignMessages.adopt(owner, onlyLogged);
     }
 
-    /**
-     * Uses the connection that is reserved for lease renewals, because no message is delivered until it is sequenced.
-     */
+    /** Urgent, because no message is delivered until it is sequenced. */
     @Override
     public int assignPositions(String topic, int maximum) {
-        return tables.inTransaction(
-                        Purpose.RENEWAL,
-                        Commit.DURABLE,
+        return tables.inUrgentTransaction(
                         statements -> new Sequencer(tables).assignPositions(statements, topic, maximum))
                 .getAsInt();
     }

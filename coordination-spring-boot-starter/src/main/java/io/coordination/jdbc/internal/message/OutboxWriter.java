@@ -4,15 +4,17 @@ import io.coordination.ProcessId;
 import io.coordination.causal.Outbox.Row;
 import io.coordination.channel.Body;
 import io.coordination.jdbc.OutboxTable;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.connection.Substitute;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
+import io.coordination.jdbc.internal.transaction.Substitute;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.time.HybridClock;
@@ -50,9 +52,11 @@ public final class OutboxWriter {
         this.database = tables.in(dataSource, NETWORK_TIMEOUT);
         this.table = table;
         this.keys = new OutboxKeys(cluster);
-        this.headers = new HeadersColumn(database, List.of(table.name()));
-        this.location = new TableLocation(database, table.name());
-        this.transaction = new CallersTransaction(dataSource, tables, Substitute.always(location::isReachedBy));
+        OwnConnections own = OwnConnections.of(dataSource);
+        this.headers = new HeadersColumn(
+                new Database(own.share(Priority.CALLER, table.name()), NETWORK_TIMEOUT, tables), List.of(table.name()));
+        this.location = new TableLocation(own, tables, table.name());
+        this.transaction = new CallersTransaction(own, tables, new Substitute(location::isReachedBy, false));
     }
 
     /**

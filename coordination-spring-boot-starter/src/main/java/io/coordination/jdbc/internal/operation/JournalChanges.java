@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.operation;
 
-import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -34,7 +33,7 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     public void renew(String owner, Duration lease) {
-        tables.runSeparately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
+        tables.runRenewal(statements -> {
             Sql expiry = new Sql(statements.dialect.now() + " + ?", Sql.toMicros(lease));
             AtomicInteger renewed = statements.count(new Sql("update " + tables.owner + " set expires_at = ")
                     .add(expiry)
@@ -60,8 +59,8 @@ public record JournalChanges(JournalTables tables, Duration retention) {
             return counts;
         };
         IdentityHashMap<ProgressUpdate, AtomicInteger> counts = batch.size() == 1
-                ? tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, body)
-                : tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, body);
+                ? tables.runSeparately(Commit.MAY_BE_LOST, body)
+                : tables.runInTransaction(Commit.MAY_BE_LOST, body);
         return progressUpdate ->
                 Objects.requireNonNull(counts.get(progressUpdate)).get() == 1;
     }
@@ -87,7 +86,7 @@ public record JournalChanges(JournalTables tables, Duration retention) {
 
     public void write(List<Change> changes) {
         boolean endsRollback = changes.stream().anyMatch(change -> change.kind() == Change.Kind.UNDONE);
-        tables.runInTransaction(Purpose.OTHER, endsRollback ? Commit.DURABLE : Commit.MAY_BE_LOST, statements -> {
+        tables.runInTransaction(endsRollback ? Commit.DURABLE : Commit.MAY_BE_LOST, statements -> {
             Dialect dialect = statements.dialect;
             String closeAssignments =
                     "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";
@@ -149,7 +148,6 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     public boolean cleanUp(List<String> orphanedEnds) {
         String scope = tables.rows.scope;
         List<String> expiredSteps = tables.query(
-                Purpose.OTHER,
                 dialect -> new Sql(
                                 "select id from " + tables.step
                                         + " where scope_id = ? and state = 'CLOSED' and due_at < ",
@@ -158,14 +156,13 @@ public record JournalChanges(JournalTables tables, Duration retention) {
                         .add(" order by scope_id, state, due_at" + dialect.limit(CHUNK_SIZE)),
                 DurableTables::mapString);
         List<String> expiredOwners = tables.query(
-                Purpose.OTHER,
                 dialect -> new Sql(
                         "select id from " + tables.owner + " where expires_at < " + dialect.now() + " - ?"
                                 + dialect.limit(CHUNK_SIZE),
                         Sql.toMicros(Duration.ofHours(1))),
                 DurableTables::mapString);
         if (!expiredSteps.isEmpty() || !expiredOwners.isEmpty() || !orphanedEnds.isEmpty()) {
-            tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            tables.runInTransaction(Commit.MAY_BE_LOST, statements -> {
                 deleteSteps(statements, expiredSteps.stream().sorted().toList());
                 delete(statements, tables.end, orphanedEnds);
                 delete(statements, tables.owner, expiredOwners);

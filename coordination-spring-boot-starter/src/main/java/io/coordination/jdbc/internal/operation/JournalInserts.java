@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.operation;
 
-import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
@@ -21,8 +20,7 @@ import org.springframework.dao.DuplicateKeyException;
 
 /**
  * Inserts the intents (the start records of steps) and the end records of the journal. Their unique keys resolve races
- * between instances. Callers wait for these inserts, so the inserts may use the connection that is reserved for lease
- * renewals.
+ * between instances.
  */
 public record JournalInserts(JournalTables tables) {
 
@@ -48,9 +46,8 @@ public record JournalInserts(JournalTables tables) {
         };
         boolean hasLocks =
                 batch.stream().anyMatch(owned -> !owned.intent().locks().isEmpty());
-        Map<String, String> holders = hasLocks
-                ? tables.runInTransaction(Purpose.RENEWAL, Commit.DURABLE, body)
-                : tables.runSeparately(Purpose.RENEWAL, Commit.DURABLE, body);
+        Map<String, String> holders =
+                hasLocks ? tables.runInTransaction(Commit.DURABLE, body) : tables.runSeparately(Commit.DURABLE, body);
         return owned -> Objects.requireNonNull(holders.get(rows.callId(owned.intent())));
     }
 
@@ -82,13 +79,12 @@ public record JournalInserts(JournalTables tables) {
     }
 
     /** Inserts the end records, and returns a function that maps each of them to the record stored for its step. */
-    public Function<End, End> insertEnds(Purpose purpose, List<End> batch) {
+    public Function<End, End> insertEnds(List<End> batch) {
         Map<String, End> endsByStepId = new TreeMap<>();
         batch.forEach(end -> endsByStepId.putIfAbsent(end.stepId(), end));
         Map<String, List<Object>> rows = new TreeMap<>();
         endsByStepId.forEach((id, end) -> rows.put(id, JournalRows.endValues(end)));
         Map<String, End> stored = tables.runSeparately(
-                purpose,
                 Commit.DURABLE,
                 statements -> insert(
                         statements,
@@ -111,7 +107,7 @@ public record JournalInserts(JournalTables tables) {
      * exception on timeout.
      */
     public void awaitEnd(String stepId) {
-        tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        tables.runInTransaction(Commit.MAY_BE_LOST, statements -> {
             statements.insertIfAbsent(JournalTables.buildInsert(
                     statements.dialect, endTable(), List.of(List.of(stepId, "PROBE", "", ""))));
             statements.execute(new Sql("delete from " + tables.end + " where id = ? and outcome = 'PROBE'", stepId));

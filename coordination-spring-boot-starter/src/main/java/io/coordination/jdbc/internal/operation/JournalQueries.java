@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.operation;
 
-import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -38,7 +37,6 @@ public record JournalQueries(JournalTables tables) {
     public Function<Range, List<StoredStep>> findSteps(List<Range> batch) {
         NavigableMap<String, StoredStep> found = new TreeMap<>();
         tables.query(
-                        Purpose.RENEWAL,
                         dialect -> new Sql("")
                                 .addEach(
                                         new LinkedHashSet<>(batch),
@@ -66,7 +64,6 @@ public record JournalQueries(JournalTables tables) {
      */
     public List<StoredStep> findOrphanedSteps() {
         return tables.query(
-                Purpose.OTHER,
                 dialect -> buildStepQuery(
                         dialect,
                         "s.scope_id = ? and s.state = 'NESTED' and coalesce((select r.state from " + tables.step
@@ -85,7 +82,6 @@ public record JournalQueries(JournalTables tables) {
         Map<String, List<String>> roots = new HashMap<>();
         for (List<String> chunk : JournalChanges.partition(lockIds)) {
             tables.query(
-                            Purpose.RENEWAL,
                             dialect -> new Sql(
                                             "select l.lock_id, l.root_id from " + tables.lock
                                                     + " l where coalesce((select e.outcome from " + tables.end
@@ -112,7 +108,6 @@ public record JournalQueries(JournalTables tables) {
     public Map<String, String> findDue(Progress.State state, String owner, String after, int limit) {
         Map<String, String> owners = new LinkedHashMap<>();
         tables.query(
-                        Purpose.OTHER,
                         dialect -> new Sql(
                                 "select s.id, s.owner from " + tables.step
                                         + " s where s.scope_id = ? and s.state = ? and s.due_at <= " + dialect.now()
@@ -132,7 +127,7 @@ public record JournalQueries(JournalTables tables) {
 
     public Journal.Statistics statistics() {
         String scope = tables.rows.scope;
-        List<Journal.Statistics> statistics = tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        List<Journal.Statistics> statistics = tables.runSeparately(Commit.MAY_BE_LOST, statements -> {
             List<String> names = statements.query(
                     new Sql(
                             "select distinct lock_name from " + tables.lock + " where scope_id = ?"
@@ -153,7 +148,6 @@ public record JournalQueries(JournalTables tables) {
     /** Whether a process has a lease, or has had one that has not been cleaned up. */
     public boolean hasOwners() {
         return !tables.query(
-                        Purpose.OTHER,
                         dialect -> new Sql("select id from " + tables.owner + dialect.limit(1)),
                         DurableTables::mapString)
                 .isEmpty();
@@ -162,7 +156,6 @@ public record JournalQueries(JournalTables tables) {
     public Map<String, Long> countAbandoned() {
         return tables
                 .query(
-                        Purpose.OTHER,
                         dialect -> new Sql(
                                 "select name, count(*) from " + tables.step + " where " + OPEN_CONDITION
                                         + " and owner not in (select id from " + tables.owner + " where expires_at > "
@@ -175,7 +168,6 @@ public record JournalQueries(JournalTables tables) {
 
     public List<String> findStuck(int limit) {
         return tables.query(
-                Purpose.OTHER,
                 dialect -> new Sql(
                         "select id from " + tables.step + " where " + OPEN_CONDITION
                                 + " and problem <> '' order by started_at, id" + dialect.limit("?"),

@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.operation;
 
-import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.runtime.SecureNonces;
 import java.util.List;
@@ -25,7 +24,6 @@ public final class OrphanedEnds {
 
     public List<String> findInNextPage() {
         List<Map.Entry<String, Boolean>> page = tables.query(
-                Purpose.OTHER,
                 dialect -> new Sql(
                         "select e.id, (select s.id from " + tables.step + " s where s.id = e.id) from " + tables.end
                                 + " e where e.id > ? order by e.id" + dialect.limit(PAGE_SIZE),

@@ -14,7 +14,7 @@ import java.util.List;
 public enum Feature {
     LOCK(LockTable.SCRIPT, LockTable.DEFAULT_NAME, "jdbc.lock-table", ""),
     FENCE(FenceTable.SCRIPT, FenceTable.DEFAULT_NAME, "jdbc.fence-table", ""),
-    MARKER("io/coordination/jdbc/marker.sql", FenceTable.DEFAULT_NAME, "jdbc.fence-table", "_marker"),
+
     INBOX(InboxTable.SCRIPT, InboxTable.DEFAULT_NAME, "jdbc.inbox-table", ""),
     STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME, "jdbc.state-table", ""),
     MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME, "jdbc.mailbox-table", ""),
@@ -50,7 +50,7 @@ public enum Feature {
 
     /** Whether the feature continues in a weaker mode without its tables, and reports that itself. */
     boolean isOptional() {
-        return this == TOPICS || this == JOB || this == MAILBOX || this == MARKER;
+        return this == TOPICS || this == JOB || this == MAILBOX;
     }
 
     /** Whether the feature needs more than standard SQL. */

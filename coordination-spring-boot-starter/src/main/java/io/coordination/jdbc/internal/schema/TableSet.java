@@ -161,10 +161,8 @@ public record TableSet(Feature feature, String name) implements Database.Explain
     private List<String> findTablesIn(String errorMessage) {
         // A publisher writes the outbox and the log of its topic together
         List<String> tables = Stream.of(Feature.values())
-                .filter(other -> other == feature
-                        || (other != Feature.TIMER
-                                && other != Feature.MARKER
-                                && other.defaultName.equals(feature.defaultName)))
+                .filter(other ->
+                        other == feature || (other != Feature.TIMER && other.defaultName.equals(feature.defaultName)))
                 .flatMap(other -> names(other).stream())
                 .toList();
         List<String> mentioned = tables.stream()

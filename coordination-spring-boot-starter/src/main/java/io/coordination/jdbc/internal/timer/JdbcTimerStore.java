@@ -4,12 +4,11 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.durable.internal.TimerTopics;
 import io.coordination.jdbc.internal.connection.CachedRead;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
-import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.connection.Substitute;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -19,6 +18,8 @@ import io.coordination.jdbc.internal.message.OutboxWriter;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
+import io.coordination.jdbc.internal.transaction.Substitute;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.StoredTimer;
@@ -57,16 +58,16 @@ public final class JdbcTimerStore implements TimerStore {
     private final CachedRead<TableFormat> format;
 
     /** @param createTable creates the table if the application allows that */
-    public JdbcTimerStore(DurableTables tables, OutboxWriter outbox, Connections connections, Runnable createTable) {
+    public JdbcTimerStore(DurableTables tables, OutboxWriter outbox, OwnConnections own, Runnable createTable) {
         this.tables = tables;
         this.outbox = outbox;
         this.timerTable = new TableSet(Feature.TIMER, outbox.table.name());
-        this.database = new Database(connections, DurableTables.TIMEOUT, timerTable);
+        this.database =
+                new Database(own.share(Priority.CALLER, outbox.table.name()), DurableTables.TIMEOUT, timerTable);
         // A timer records the schema of its connection
-        this.transaction = new CallersTransaction(
-                outbox.transaction.dataSource(), timerTable, Substitute.lastResort(tables.location::isReachedBy));
+        this.transaction = new CallersTransaction(own, timerTable, new Substitute(tables.location::isReachedBy, true));
         this.writer = new TimerWriter(tables, outbox, transaction);
-        this.format = new CachedRead<>(() -> database, () -> prepare(createTable));
+        this.format = new CachedRead<>(() -> prepare(createTable));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.coordination.jdbc.internal.timer;
 
 import io.coordination.channel.Body;
-import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
@@ -9,6 +8,7 @@ import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.message.OutboxKeys;
 import io.coordination.jdbc.internal.message.OutboxWriter;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerStore;

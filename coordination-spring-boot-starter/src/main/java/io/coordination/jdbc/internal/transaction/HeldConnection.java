@@ -18,12 +18,12 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  *
  * @param isIdle false if it may have an open result, or the work of a transaction whose end has failed
  */
-public record HeldConnection(Connection connection, boolean isIdle) {
+record HeldConnection(Connection connection, boolean isIdle) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** Returns null if the thread holds none of this data source, or has a transaction on it. */
-    public static @Nullable HeldConnection find(DataSource dataSource) {
+    static @Nullable HeldConnection find(DataSource dataSource) {
         // The starter's own callbacks hide the resources of a transaction that has ended
         Object hidden = TransactionOutcome.heldResources()
                 .get(TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource));
@@ -47,7 +47,8 @@ public record HeldConnection(Connection connection, boolean isIdle) {
      * Makes the connection writable in auto-commit mode, and returns the action that restores it. Returns null if it is
      * busy or broken, or if that would commit statements that the application has run since its transaction.
      */
-    public @Nullable Runnable tryEnterAutoCommit() {
+    @Nullable
+    Runnable tryEnterAutoCommit() {
         Runnable restore = () -> {};
         try {
             boolean wasAutoCommit = connection.getAutoCommit();

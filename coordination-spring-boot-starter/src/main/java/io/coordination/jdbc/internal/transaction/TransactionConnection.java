@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.transaction;
 
-import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
@@ -84,11 +83,6 @@ public final class TransactionConnection {
         return holder.getConnection();
     }
 
-    /** Returns the connection of the driver, which outlives the handle of a pool. */
-    public Connection physical() {
-        return DriverTransactionStatus.unwrap(get());
-    }
-
     /** Returns the data source to which Spring has bound the connection, or null while the transaction is suspended. */
     public @Nullable DataSource dataSource() {
         for (Map.Entry<Object, Object> resource :
@@ -136,7 +130,7 @@ public final class TransactionConnection {
 
     /** Runs statements of the starter. If one loses the connection, the transaction does not commit. */
     public <T> T call(Function<Session, T> statements) {
-        return Database.callOnCallers(
+        return Session.onCallers(
                 get(), jdbc -> statements.apply(jdbc.reportFailuresTo((failed, failure) -> onFailure(failure))));
     }
 
@@ -235,7 +229,7 @@ public final class TransactionConnection {
 
     /** Sets no timeout, so that only those of the application apply, as they do to its own commit. */
     void commitWith(Consumer<Statements> last) {
-        Database.callWithoutTimeout(get(), jdbc -> {
+        Session.on(get(), jdbc -> {
             Statements statements = new Statements(jdbc);
             last.accept(statements);
             statements.commit();

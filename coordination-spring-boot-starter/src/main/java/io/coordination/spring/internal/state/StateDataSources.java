@@ -51,9 +51,9 @@ public record StateDataSources(DataSources databases) {
         StateTable table = new StateTable(databases.jdbc.stateTable(), databases.application);
         DataSource applicationDataSource = databases.uniqueDataSource();
         if (applicationDataSource == null || applicationDataSource == dataSource) {
-            return new JdbcStateStore(dataSource, table);
+            return new JdbcStateStore(databases.shared(dataSource), table);
         }
-        JdbcStateStore store = new JdbcStateStore(dataSource, table, applicationDataSource);
+        JdbcStateStore store = new JdbcStateStore(databases.shared(dataSource), table, applicationDataSource);
         try {
             if (databases.initializer(dataSource).outage() == null && status(dataSource) != StateTableStatus.NO_TABLE) {
                 store.locateTable();

@@ -6,15 +6,14 @@ import io.coordination.jdbc.internal.connection.ConnectionGroup;
 import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.KnownDataSources;
-import io.coordination.jdbc.internal.connection.PoolBypass;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.connection.SetupException;
-import io.coordination.jdbc.internal.dialect.Catalog;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.PoolBypass;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
 import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
@@ -57,8 +56,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
     /** The application that owns the rows in tables shared by several applications. */
     public final String application;
 
-    /** Each feature adds the connections that it opens beside the application's pool. */
-    public final ConnectionGroup ownConnections = new ConnectionGroup();
+    public final ConnectionGroup ownConnections;
 
     private final String journalTable;
     private final boolean isOnDemand;
@@ -77,6 +75,13 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
         this.beans = beans;
+        this.ownConnections = new ConnectionGroup(List.of(
+                jdbc.lockTable(),
+                jdbc.fenceTable(),
+                jdbc.inboxTable(),
+                jdbc.stateTable(),
+                jdbc.outboxTable(),
+                journalTable));
         this.isStoreAutomatic =
                 Setting.valueOf("coordination.store", environment).equals("auto");
         this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.createDataSource(beans, environment));
@@ -110,14 +115,19 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
         return beans.getBeanProvider(DataSource.class).getIfUnique();
     }
 
+    /** Returns the data source for the constructor of a store, which then shares the connections beside its pool. */
+    public DataSource shared(DataSource dataSource) {
+        return ownConnections.of(dataSource).asDataSource();
+    }
+
     /** Returns all data sources whose transactions may need the table, and creates the table where it is missing. */
     public List<DataSource> forTransactions(Feature feature) {
         DataSource applicationDataSource = applicationDataSource();
         if (applicationDataSource == null) {
-            return List.of(lockDataSource());
+            return List.of(shared(lockDataSource()));
         }
         tryCreateTables(feature, applicationDataSource);
-        return List.of(lockDataSource(), applicationDataSource);
+        return List.of(shared(lockDataSource()), shared(applicationDataSource));
     }
 
     /**
@@ -187,7 +197,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
                 feature,
                 switch (feature) {
                     case LOCK -> jdbc.lockTable();
-                    case FENCE, MARKER -> jdbc.fenceTable();
+                    case FENCE -> jdbc.fenceTable();
                     case INBOX -> jdbc.inboxTable();
                     case STATE -> jdbc.stateTable();
                     case MAILBOX -> jdbc.mailboxTable();
@@ -210,7 +220,9 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
      * created.
      */
     private Connections connectionsForSetup(DataSource dataSource) {
-        return isOnDemand ? PoolBypass.ofStore(dataSource, ownConnections) : BorrowedConnections.ofCaller(dataSource);
+        return isOnDemand
+                ? PoolBypass.ofStore(ownConnections.of(dataSource), jdbc.lockTable())
+                : BorrowedConnections.ofCaller(dataSource);
     }
 
     /** See {@link TableInitializer#requireCreated}. */
@@ -230,9 +242,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             return false;
         }
         try {
-            if (feature == Feature.FENCE && mayNeedMarkers(dataSource)) {
-                initializer(dataSource).create(tables(Feature.MARKER));
-            }
+
             initializer(dataSource).create(tables(feature));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             boolean isRequired =
@@ -244,10 +254,6 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             log.info(unsupported.getReason());
         }
         return true;
-    }
-
-    private boolean mayNeedMarkers(DataSource dataSource) {
-        return DatabaseProduct.ofUrl(urlOf(dataSource)).map(Catalog::of).orElse(Catalog.MYSQL) == Catalog.MYSQL;
     }
 
     /** Whether the tables are created only when their feature is used, although the feature is always available. */
@@ -263,7 +269,8 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
     public void requireTables(Feature feature, DataSource dataSource) {
         if (jdbc.requireTables() && !KnownDataSources.isRouted(dataSource)) {
             TableSet tables = tables(feature);
-            Database database = new Database(PoolBypass.ofStore(dataSource, ownConnections), DATABASE_TIMEOUT, tables);
+            Database database = new Database(
+                    PoolBypass.ofStore(ownConnections.of(dataSource), tables.name()), DATABASE_TIMEOUT, tables);
             initializer(dataSource).require(tables, () -> tables.require(tables.check(database), ""));
         }
     }
@@ -327,5 +334,6 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
     @Override
     public void close() {
         initializers.values().forEach(TableInitializer::close);
+        ownConnections.close();
     }
 }

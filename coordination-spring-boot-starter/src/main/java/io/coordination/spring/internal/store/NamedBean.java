@@ -1,6 +1,6 @@
 package io.coordination.spring.internal.store;
 
-import io.coordination.jdbc.internal.connection.SetupException;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;

@@ -1,10 +1,10 @@
 package io.coordination.spring.internal.timer;
 
-import io.coordination.jdbc.internal.connection.CallersTransaction;
 import io.coordination.jdbc.internal.connection.Database;
-import io.coordination.jdbc.internal.connection.Substitute;
-import io.coordination.jdbc.internal.connection.Timeouts;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
+import io.coordination.jdbc.internal.transaction.Substitute;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.state.SharedStateStore;
@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The timers of one state definition, which are written in the transaction that changes the state. */
@@ -35,16 +33,14 @@ final class JdbcStateTimers implements StateTimers {
     private final TransactionTemplate ownTransaction;
 
     JdbcStateTimers(
-            String topic, TimerService service, SharedStateStore states, String stateTable, DataSource dataSource) {
+            String topic, TimerService service, SharedStateStore states, String stateTable, OwnConnections own) {
         this.topic = topic;
         this.service = service;
         this.states = states;
-        this.transaction =
-                new CallersTransaction(dataSource, Database.Explainer.NONE, Substitute.withOnlyTable(stateTable));
-        DataSourceTransactionManager manager = new DataSourceTransactionManager(dataSource);
+        this.transaction = new CallersTransaction(own, Database.Explainer.NONE, Substitute.withOnlyTable(stateTable));
+        DataSourceTransactionManager manager = new DataSourceTransactionManager(own.dataSource());
         TransactionTracker.attachTo(manager);
         this.ownTransaction = new TransactionTemplate(manager);
-        ownTransaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     }
 
     @Override
@@ -76,10 +72,8 @@ final class JdbcStateTimers implements StateTimers {
 
     private boolean writeInOwnTransaction(Callable<Boolean> writes) {
         try {
-            return transaction.runWithManager(() -> Boolean.TRUE.equals(ownTransaction.execute(status -> {
-                transaction.setTimeoutUntilCompletion(Timeouts.DEFAULT_TIMEOUT);
-                return writeInTransaction(writes);
-            })));
+            return transaction.runWithManager(
+                    () -> Boolean.TRUE.equals(ownTransaction.execute(status -> writeInTransaction(writes))));
         } catch (DataAccessException failure) {
             if (SqlErrors.isLockConflict(failure)) {
                 return false;

@@ -33,7 +33,7 @@ public record StateTimersFactory(ListableBeanFactory beans, SharedStateStore sta
         String table = states instanceof JdbcStateStore store
                 ? store.tableName()
                 : runtime.databases().jdbc.stateTable();
-        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, table, runtime.dataSource());
+        JdbcStateTimers timers = new JdbcStateTimers(topic, service, states, table, runtime.connections());
         runtime.requireAtStartup(() -> timers.writeAtomically(() -> true));
         if (beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null) {
             throw new IllegalStateException("The timeouts of \"" + name + "\" need a transaction manager for the"

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.timer;
 
 import io.coordination.jdbc.JdbcDurableStore;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
@@ -64,15 +65,15 @@ public record TimerRuntime(
         return found;
     }
 
-    /** Returns the data source of the outbox, which the application may have defined itself. */
-    DataSource dataSource() {
-        return store.getObject().connections().dataSource();
+    /** Returns those of the outbox's data source, which the application may have chosen itself. */
+    OwnConnections connections() {
+        return store.getObject().connections();
     }
 
     /** Creates and checks the tables, and then runs a further check. Fails only if the database responds. */
     public void requireAtStartup(Runnable check) {
         TimerService found = service();
-        DataSource dataSource = dataSource();
+        DataSource dataSource = connections().dataSource();
         if (topicTables.getIfAvailable() == null) {
             databases.createTables(Feature.OUTBOX, dataSource);
             databases.createTables(Feature.TOPICS, dataSource);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.coordination.jdbc.internal.connection.ConnectionPool.Request;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
@@ -15,92 +15,129 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ConnectionPoolTests {
+
+    private final List<Connection> opened = new CopyOnWriteArrayList<>();
+    private final Origin origin = createOrigin();
+    private ConnectionPool pool = new ConnectionPool(Duration.ofMinutes(1), () -> false);
+
+    @BeforeEach
+    void keepConnections() {
+        pool.retain(this);
+    }
+
+    @AfterEach
+    void closeConnections() {
+        pool.release(this);
+    }
+
+    private Origin createOrigin() {
+        return Origin.of(new DriverManagerDataSource("jdbc:h2:mem:") {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = super.getConnection();
+                opened.add(connection);
+                return connection;
+            }
+        });
+    }
+
     @Test
-    void oneOfThreeConnectionsIsReservedForRenewals() throws Exception {
-        List<Connection> createdConnections = new CopyOnWriteArrayList<>();
-        ConnectionPool pool = new ConnectionPool(
-                () -> {
-                    Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
-                    createdConnections.add(connection);
-                    return connection;
-                },
-                Duration.ofMillis(50),
-                () -> false);
-
-        Runnable useRenewalConnection = () -> hold(pool, Purpose.RENEWAL, () -> assertBusy(pool, Purpose.RENEWAL));
-        hold(
-                pool,
-                Purpose.OTHER,
-                () -> hold(pool, Purpose.OTHER, () -> {
-                    assertBusy(pool, Purpose.OTHER);
-                    useRenewalConnection.run();
-                }));
-
-        assertThat(createdConnections).hasSize(3);
-        for (Connection connection : createdConnections) {
-            Awaitility.await().until(connection::isClosed);
+    void noKindTakesTheLastConnectionOfAnEarlierOne() {
+        for (Priority first : List.of(Priority.BACKGROUND, Priority.LENT)) {
+            holdInTurn(List.of(first, first, Priority.CALLER, Priority.LOCK, Priority.RENEWAL), 0);
         }
+
+        assertThat(opened).hasSize(5);
+    }
+
+    /** Each kind is busy once the list has taken its last connection. */
+    private void holdInTurn(List<Priority> kinds, int index) {
+        hold(kinds.get(index), () -> {
+            if (index > 0) {
+                assertThatException()
+                        .isThrownBy(() -> hold(kinds.get(index), () -> {}))
+                        .withRootCauseInstanceOf(SQLTransientConnectionException.class);
+            }
+            if (index + 1 < kinds.size()) {
+                holdInTurn(kinds, index + 1);
+            }
+        });
+    }
+
+    @Test
+    void poolsOfTenantsShareTheLimit() throws SQLException {
+        for (int tenant = 0; tenant < 8; tenant++) {
+            Connection used = pool.execute(
+                    new Request(createOrigin(), Priority.LENT, Purpose.OTHER, Duration.ZERO), connection -> connection);
+            assertThat(used).isSameAs(opened.get(tenant));
+        }
+
+        assertThat(opened).filteredOn(connection -> !isClosed(connection)).hasSize(5);
+    }
+
+    @Test
+    void idleConnectionIsClosed() throws SQLException {
+        pool = new ConnectionPool(Duration.ofMillis(50), () -> false);
+        pool.retain(this);
+
+        Connection used = execute(Priority.LOCK, Purpose.OTHER, connection -> connection);
+
+        Awaitility.await().until(used::isClosed);
     }
 
     @Test
     void threadThatHoldsAConnectionGetsNoSecondOne() {
-        try (var pool = new ConnectionPool(
-                () -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1), () -> false)) {
-            hold(
-                    pool,
-                    Purpose.OTHER,
-                    () -> assertThatIllegalStateException()
-                            .isThrownBy(() -> pool.execute(Purpose.OTHER, Duration.ZERO, second -> second)));
-        }
+        hold(
+                Priority.LOCK,
+                () -> assertThatIllegalStateException()
+                        .isThrownBy(() -> execute(Priority.LOCK, Purpose.OTHER, second -> second)));
     }
 
     @Test
     void readIsRepeatedIfItsIdleConnectionIsBroken() throws Exception {
-        try (var pool = new ConnectionPool(
-                () -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1), () -> false)) {
-            Connection broken = pool.execute(Purpose.OTHER, Duration.ZERO, connection -> connection);
-            broken.close();
-            long usedAt = System.nanoTime();
-            Awaitility.await().until(() -> System.nanoTime() - usedAt > ConnectionPool.VALIDATION_INTERVAL);
+        execute(Priority.LOCK, Purpose.OTHER, connection -> connection).close();
+        long usedAt = System.nanoTime();
+        Awaitility.await().until(() -> System.nanoTime() - usedAt > ConnectionPool.VALIDATION_INTERVAL);
 
-            assertThat(pool.execute(Purpose.READ, Duration.ZERO, Connection::getSchema))
-                    .isEqualTo("PUBLIC");
-        }
+        assertThat(execute(Priority.LOCK, Purpose.READ, Connection::getSchema)).isEqualTo("PUBLIC");
     }
 
     @Test
     void drainWaitsForACallInProgress() throws Exception {
-        try (var pool = new ConnectionPool(
-                () -> DriverManager.getConnection("jdbc:h2:mem:"), Duration.ofMinutes(1), () -> true)) {
-            Thread drain = new Thread(
-                    () -> pool.drain(System.nanoTime() + Duration.ofMinutes(1).toNanos()));
+        pool = new ConnectionPool(Duration.ofMinutes(1), () -> true);
+        pool.retain(this);
+        Thread drain = new Thread(
+                () -> pool.drain(System.nanoTime() + Duration.ofMinutes(1).toNanos()));
+        Connection used = execute(Priority.LOCK, Purpose.OTHER, connection -> {
+            drain.start();
+            Awaitility.await().until(() -> drain.getState() == Thread.State.TIMED_WAITING);
+            return connection;
+        });
 
-            Connection used = pool.execute(Purpose.OTHER, Duration.ZERO, connection -> {
-                drain.start();
-                Awaitility.await().until(() -> drain.getState() == Thread.State.TIMED_WAITING);
-                return connection;
-            });
-
-            Awaitility.await().until(() -> !drain.isAlive());
-            assertThat(used.isClosed()).isTrue();
-        }
+        Awaitility.await().until(() -> !drain.isAlive());
+        assertThat(used.isClosed()).isTrue();
     }
 
-    private static void assertBusy(ConnectionPool pool, Purpose purpose) {
-        assertThatException()
-                .isThrownBy(() -> hold(pool, purpose, () -> {}))
-                .withRootCauseInstanceOf(SQLTransientConnectionException.class);
+    private static boolean isClosed(Connection connection) {
+        return Session.on(connection, jdbc -> jdbc.ask(Connection::isClosed));
+    }
+
+    private <T> T execute(Priority priority, Purpose purpose, ConnectionWork<T> work) throws SQLException {
+        return pool.execute(new Request(origin, priority, purpose, Duration.ZERO), work);
     }
 
     /** Runs the action on a new thread that holds a connection. */
-    private static void hold(ConnectionPool pool, Purpose purpose, Runnable action) {
+    private void hold(Priority priority, Runnable action) {
         CompletableFuture.runAsync(
                         () -> {
                             try {
-                                pool.execute(purpose, Duration.ZERO, connection -> {
+                                execute(priority, Purpose.OTHER, connection -> {
                                     action.run();
                                     return connection;
                                 });

@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.jdbc.UnknownDataSource;
+import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableLocation;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -23,8 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedProxyFactoryBean;
 import org.springframework.aop.target.HotSwappableTargetSource;
@@ -88,18 +89,18 @@ class ReplacedPoolTests {
         return pool;
     }
 
-    private static TableLocation locate(Database database) {
-        TableLocation location = new TableLocation(database, "log");
+    private static TableLocation locate(OwnConnections own) {
+        TableLocation location = new TableLocation(own, new TableSet(Feature.OUTBOX, "log"), "log");
         location.prepare();
         return location;
     }
 
     private static TableLocation locate(DataSource dataSource) {
-        return locate(Database.of(dataSource, TIMEOUT, Database.Explainer.NONE));
+        return locate(OwnConnections.of(dataSource));
     }
 
     private static String prefixOn(Connection caller, TableLocation location) throws SQLException {
-        return Database.callOnCallers(caller, session -> location.requirePrefix(session, ""));
+        return Session.onCallers(caller, session -> location.requirePrefix(session, ""));
     }
 
     private static String prefixOn(DataSource dataSource, TableLocation location) throws SQLException {
@@ -109,11 +110,9 @@ class ReplacedPoolTests {
     }
 
     private static String schemaOf(OwnConnections connections) throws SQLException {
-        return connections.execute(Connections.Purpose.OTHER, TIMEOUT, Connection::getSchema);
-    }
-
-    private OwnConnections ownConnections() {
-        return new OwnConnections(swappable, "log", dialect -> null, reason -> {});
+        return connections
+                .share(Priority.LOCK, "log")
+                .execute(Connections.Purpose.OTHER, TIMEOUT, Connection::getSchema);
     }
 
     @Test
@@ -153,28 +152,21 @@ class ReplacedPoolTests {
         assertThat(prefixOn(swappable, location)).contains("BLUE");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void callerThatLeadsElsewhereIsRefusedUntilThePoolHasAnswered(boolean usesOwnConnections) throws SQLException {
-        try (OwnConnections own = ownConnections()) {
-            TableLocation location = usesOwnConnections
-                    ? locate(new Database(own, TIMEOUT, Database.Explainer.NONE))
-                    : locate(swappable);
-
-            current.swap(new SchemaSelector(pool("BLUE"), "GREEN"));
-
-            try (Connection caller = swappable.getConnection()) {
-                if (usesOwnConnections) {
-                    assertThat(schemaOf(own)).isEqualTo("BLUE");
-                }
-                assertThatExceptionOfType(TransientDataAccessResourceException.class)
-                        .isThrownBy(() -> prefixOn(caller, location))
-                        .withMessageContainingAll("pool may have been replaced", "table log", "Try again");
-            }
-            await().atMost(TIMEOUT)
-                    .ignoreException(PendingLookupException.class)
-                    .until(() -> prefixOn(swappable, location).contains("GREEN"));
+    @Test
+    void callerThatLeadsElsewhereIsRefusedUntilThePoolHasAnswered() throws SQLException {
+        OwnConnections own = OwnConnections.of(swappable);
+        TableLocation location = locate(own);
+        current.swap(new SchemaSelector(pool("BLUE"), "GREEN"));
+        try (Connection caller = swappable.getConnection()) {
+            assertThat(schemaOf(own)).isEqualTo("BLUE");
+            assertThatExceptionOfType(TransientDataAccessResourceException.class)
+                    .isThrownBy(() -> prefixOn(caller, location))
+                    .withMessageContainingAll("pool may have been replaced", "table log", "Try again");
         }
+        await().atMost(TIMEOUT)
+                .ignoreException(PendingLookupException.class)
+                .until(() -> prefixOn(swappable, location).contains("GREEN"));
+        assertThat(schemaOf(own)).isEqualTo("GREEN");
     }
 
     @Test
@@ -204,45 +196,30 @@ class ReplacedPoolTests {
         assertThatExceptionOfType(TransientDataAccessResourceException.class)
                 .isThrownBy(() -> prefixOn(unknown, refusing))
                 .withMessageContainingAll("table log", "Try again");
-        String prefix = new CallersTransaction(unknown, Database.Explainer.NONE)
+        String prefix = new CallersTransaction(OwnConnections.of(unknown), Database.Explainer.NONE)
                 .runOutside(session -> repeating.requirePrefix(session, ""));
         assertThat(prefix).contains("GREEN");
     }
 
     @Test
-    void ownConnectionsFollowThePoolOnceItHasAnswered() throws SQLException {
-        try (OwnConnections own = ownConnections()) {
-            assertThat(schemaOf(own)).isEqualTo("BLUE");
-            current.swap(new SchemaSelector(pool("BLUE"), "GREEN"));
-
-            try (Connection caller = swappable.getConnection()) {
-                assertThat(schemaOf(own)).isNotEqualTo(caller.getSchema());
-            }
-
-            await().atMost(TIMEOUT).until(() -> schemaOf(own).equals("GREEN"));
-        }
-    }
-
-    @Test
     void ownConnectionsAskThePoolAgainIfItHasNotAnswered() throws SQLException {
-        try (OwnConnections own = ownConnections()) {
-            assertThat(schemaOf(own)).isEqualTo("BLUE");
-            CompletableFuture<Boolean> hasTimedOut = new CompletableFuture<>();
-            AtomicBoolean isFirstRequest = new AtomicBoolean(true);
-            current.swap(new DelegatingDataSource(new SchemaSelector(pool("BLUE"), "GREEN")) {
-                @Override
-                public Connection getConnection() throws SQLException {
-                    if (isFirstRequest.getAndSet(false) && hasTimedOut.join()) {
-                        throw new SQLTransientConnectionException("No connection is available.");
-                    }
-                    return super.getConnection();
+        OwnConnections own = OwnConnections.of(swappable);
+        assertThat(schemaOf(own)).isEqualTo("BLUE");
+        CompletableFuture<Boolean> hasTimedOut = new CompletableFuture<>();
+        AtomicBoolean isFirstRequest = new AtomicBoolean(true);
+        current.swap(new DelegatingDataSource(new SchemaSelector(pool("BLUE"), "GREEN")) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (isFirstRequest.getAndSet(false) && hasTimedOut.join()) {
+                    throw new SQLTransientConnectionException("No connection is available.");
                 }
-            });
-            assertThat(schemaOf(own)).isEqualTo("BLUE");
+                return super.getConnection();
+            }
+        });
+        assertThat(schemaOf(own)).isEqualTo("BLUE");
 
-            hasTimedOut.complete(true);
+        hasTimedOut.complete(true);
 
-            await().atMost(TIMEOUT).until(() -> schemaOf(own).equals("GREEN"));
-        }
+        await().atMost(TIMEOUT).until(() -> schemaOf(own).equals("GREEN"));
     }
 }

@@ -8,6 +8,8 @@ import io.coordination.durable.TopicLog;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
+import io.coordination.jdbc.internal.connection.Connections;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.dialect.PostgresDialect;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.support.server.Postgres;
@@ -39,7 +41,8 @@ class FloorKeeperTests {
                         new ClassPathResource(OutboxTable.SCRIPT), new ClassPathResource(JdbcDurableStore.SCRIPT))
                 .execute(database);
         JdbcTemplate jdbc = new JdbcTemplate(database);
-        DurableTables tables = new DurableTables(OUTBOX, "", database, BorrowedConnections.ofCaller(database));
+        Connections connections = BorrowedConnections.ofCaller(database);
+        DurableTables tables = new DurableTables(OUTBOX, "", OwnConnections.of(database), connections, connections);
         TopicLog log = new JdbcTopicLog(tables, new OutboxWriter(database, OUTBOX, ""));
         new JdbcCursors(tables).change(TOPIC, progress -> new Changes(List.of(), List.of()));
         AtomicLong nanos = new AtomicLong();

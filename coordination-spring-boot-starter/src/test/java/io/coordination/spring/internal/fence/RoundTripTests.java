@@ -36,19 +36,23 @@ class RoundTripTests {
     @ParameterizedTest
     @StoreSource(
             value = {
-                "POSTGRESQL, JDBC, 2",
-                "POSTGRESQL, JPA, 2",
-                "MARIADB, JDBC, 4",
-                "MARIADB, JPA, 4",
-                "MYSQL, JDBC, 4",
-                "MYSQL, JPA, 4"
+                "POSTGRESQL, JDBC, true, 2",
+                "POSTGRESQL, JPA, true, 2",
+                "MARIADB, JDBC, true, 6",
+                "MARIADB, JPA, false, 3",
+                "MYSQL, JDBC, false, 3",
+                "MYSQL, JPA, true, 6"
             },
             embeddedOnly = "POSTGRESQL")
-    void lockAddsFewRoundTrips(Server server, Access access, int added) throws IOException {
+    void lockAddsFewRoundTrips(Server server, Access access, boolean detectsDeadlocks, int added) throws IOException {
         DataSource database = server.createDatabase();
         try (DatabaseRelay relay = new DatabaseRelay(database);
                 Shop shop = new Shop(
-                        Shop.pool(new DriverManagerDataSource(relay.url)), database, access, List.of(Bank.class))) {
+                        Shop.pool(new DriverManagerDataSource(relay.url)),
+                        database,
+                        access,
+                        List.of(Bank.class),
+                        "coordination.locks.detect-caught-deadlocks=" + detectsDeadlocks)) {
             long id = shop.createAccount();
             Runnable deposit = () -> shop.deposit(id, () -> {});
 

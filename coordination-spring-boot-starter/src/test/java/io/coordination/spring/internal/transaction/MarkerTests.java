@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.pool.HikariProxyConnection;
 import io.coordination.TransactionAbortedException;
 import io.coordination.jdbc.StoreSource;
-import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.sql.Statement;
@@ -36,16 +35,12 @@ class MarkerTests {
             innerLocksFindNoSnapshot(shop);
             assertThat(output.getAll()).doesNotContain("REPEATABLE READ");
             transactionMayChooseItsIsolation(shop);
-            implicitCommitKeepsTheSavepoint(shop);
-            checkCommits(shop);
-            unusedRowsAreDeleted(shop);
-            shop.outside.execute("drop table coordination_fence_marker");
             checkCommits(shop);
         }
     }
 
     private static void checkCommits(Shop shop) {
-        // The first transaction always has a savepoint
+
         depositAnd(shop, shop.createAccount(), () -> {});
         assertThatThrownBy(() -> depositAnd(shop, shop.createAccount(), () -> shop.jdbc.execute("rollback")))
                 .isInstanceOf(TransactionAbortedException.class);
@@ -88,41 +83,20 @@ class MarkerTests {
         assertThat(shop.committedBalance(id)).isEqualTo(3);
     }
 
+    /** Earlier calls have not chosen one. */
     private static void transactionMayChooseItsIsolation(Shop shop) {
         long id = shop.createAccount();
-        Runnable deposit = () -> shop.locked(
-                Resource.named("report"),
-                () -> shop.inTransaction(() -> {
-                    shop.jdbc.execute("set transaction isolation level serializable");
-                    shop.deposit(id, () -> {});
-                }));
-
-        deposit.run();
-        deposit.run();
-
-        assertThat(shop.committedBalance(id)).isEqualTo(2);
-    }
-
-    /** Only a savepoint can warn of a rollback after such a commit. */
-    private static void implicitCommitKeepsTheSavepoint(Shop shop) {
-        Runnable reload = () -> shop.locked(
-                Resource.named("import"), () -> shop.inTransaction(() -> shop.jdbc.execute("truncate table account")));
-        shop.outside.update("delete from coordination_fence_marker");
-
-        reload.run();
-        reload.run();
-
-        assertThat(shop.hasRow("coordination_fence_marker")).isFalse();
-    }
-
-    private static void unusedRowsAreDeleted(Shop shop) {
-        shop.outside.update("insert into coordination_fence_marker values (4611686018427387905, 1, 1)");
-
-        shop.bean(FenceDatabase.class).sweep();
-
-        assertThat(shop.outside.queryForList("select used_at from coordination_fence_marker", Long.class))
-                .isNotEmpty()
-                .doesNotContain(1L);
+        for (boolean isStrict : List.of(false, false, true)) {
+            shop.locked(
+                    ACCOUNT,
+                    () -> shop.inTransaction(() -> {
+                        if (isStrict) {
+                            shop.jdbc.execute("set transaction isolation level serializable");
+                        }
+                        shop.deposit(id, () -> {});
+                    }));
+        }
+        assertThat(shop.committedBalance(id)).isEqualTo(3);
     }
 
     private static void depositAnd(Shop shop, long id, Runnable action) {

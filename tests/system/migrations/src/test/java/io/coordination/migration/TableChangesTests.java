@@ -101,8 +101,9 @@ class TableChangesTests {
         try (var initializer =
                 new TableInitializer(BorrowedConnections.ofCaller(database.dataSource()), () -> {}, List.of())) {
             initializer.create(new TableSet(Feature.TIMER, Feature.TIMER.defaultName));
-            initializer.create(new TableSet(Feature.MARKER, Feature.MARKER.defaultName));
         }
+        // Only the scripts still create the table of release 0.6, which is no longer used
+        database.runScript(database.server().releaseScript("0.6"));
         try (Connection connection = database.dataSource().getConnection()) {
             new TableUpgrade(CHANGES, UnaryOperator.identity()).run(connection);
         }

@@ -2,7 +2,7 @@ package io.coordination.spring.autoconfigure.internal.startup;
 
 import io.coordination.CoordinationException;
 import io.coordination.channel.LinkException;
-import io.coordination.jdbc.internal.connection.SetupException;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.peer.DataDirectoryException;
 import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.InvalidAnnotationException;

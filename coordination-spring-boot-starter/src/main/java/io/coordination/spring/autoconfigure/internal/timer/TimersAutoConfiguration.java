@@ -2,6 +2,8 @@ package io.coordination.spring.autoconfigure.internal.timer;
 
 import io.coordination.durable.DurableTopics;
 import io.coordination.jdbc.JdbcDurableStore;
+import io.coordination.jdbc.internal.connection.Connections;
+import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
@@ -89,7 +91,8 @@ public final class TimersAutoConfiguration {
 
             TimerStore timers = store.timers(() -> {
                 // Not on the pool, whose connections the first callers may all hold
-                try (TableInitializer initializer = new TableInitializer(store.connections(), () -> {}, List.of())) {
+                Connections connections = store.connections().share(Priority.CALLER, databases.jdbc.outboxTable());
+                try (TableInitializer initializer = new TableInitializer(connections, () -> {}, List.of())) {
                     if (databases.mayCreateTables(store.connections().dataSource())) {
                         initializer.create(databases.tables(Feature.TIMER));
                     }

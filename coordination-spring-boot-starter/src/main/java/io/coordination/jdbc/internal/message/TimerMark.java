@@ -1,4 +1,4 @@
-package io.coordination.jdbc.internal.timer;
+package io.coordination.jdbc.internal.message;
 
 import io.coordination.jdbc.internal.dialect.Sql;
 import java.util.function.Consumer;
@@ -26,7 +26,7 @@ public final class TimerMark {
         return new Sql("select 1 from " + cursorTable + " m where m.id = ?", id);
     }
 
-    Sql valuesSql() {
+    public Sql valuesSql() {
         return new Sql("values (?, ?, 'TIMERS', '', '', '', 0, 0)", id, id);
     }
 }

@@ -1,9 +1,9 @@
-package io.coordination.jdbc.internal.connection;
+package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.causal.MessageHandler;
 import io.coordination.causal.internal.HandlerInvocation;
-import io.coordination.jdbc.internal.transaction.ListenerTransaction;
-import io.coordination.jdbc.internal.transaction.TransactionConnection;
+import io.coordination.jdbc.internal.connection.KeptConnection;
+import io.coordination.jdbc.internal.connection.KeptSession;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package io.coordination.jdbc.internal.connection;
+package io.coordination.jdbc.internal.dialect;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;

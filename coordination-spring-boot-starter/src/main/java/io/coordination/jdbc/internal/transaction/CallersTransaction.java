@@ -1,10 +1,12 @@
-package io.coordination.jdbc.internal.connection;
+package io.coordination.jdbc.internal.transaction;
 
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.OwnConnections;
+import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.jdbc.internal.transaction.LastStatements;
-import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
@@ -35,17 +35,17 @@ public final class CallersTransaction {
     private final DataSource dataSource;
     private final Database database;
     private final Database.Explainer explainer;
-    private final PoolBypass bypass;
 
-    public CallersTransaction(DataSource dataSource, Database.Explainer explainer) {
-        this(dataSource, explainer, Substitute.NONE);
+    /** @param substitute applies to statements outside a transaction, if the thread still holds a connection */
+    public CallersTransaction(OwnConnections own, Database.Explainer explainer, Substitute substitute) {
+        this.dataSource = own.dataSource();
+        this.database = new Database(new PoolBypass(own, substitute), Timeouts.DEFAULT_TIMEOUT, explainer);
+        this.explainer = explainer;
     }
 
-    public CallersTransaction(DataSource dataSource, Database.Explainer explainer, Substitute substitute) {
-        this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
-        this.database = new Database(BorrowedConnections.ofCaller(dataSource), Timeouts.DEFAULT_TIMEOUT, explainer);
-        this.explainer = explainer;
-        this.bypass = new PoolBypass(this.dataSource, substitute);
+    /** For a feature that runs no statement outside a transaction on the threads of its callers. */
+    public CallersTransaction(OwnConnections own, Database.Explainer explainer) {
+        this(own, explainer, new Substitute(connection -> false, true));
     }
 
     public DataSource dataSource() {
@@ -61,8 +61,9 @@ public final class CallersTransaction {
 
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
     public <T> T runInside(Function<Session, T> statements) {
-        return database.inCallersTransaction(
-                dataSource, jdbc -> statements.apply(jdbc.reportFailuresTo(ThreadTransaction::onStatementFailure)));
+        return Session.inTransaction(
+                dataSource,
+                jdbc -> explainer.run(jdbc.reportFailuresTo(ThreadTransaction::onStatementFailure), statements));
     }
 
     /** Sets a network timeout on the transaction's connection until it completes, unless the connection already has one. */
@@ -89,47 +90,27 @@ public final class CallersTransaction {
 
     /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
     public <T> T runOutside(Function<Session, T> statements) {
-        return bypass.call(connection -> on(connection).call(jdbc -> {
+        return database.call(jdbc -> {
             jdbc.dialect().limitLockWait(jdbc);
             return statements.apply(jdbc);
-        }));
+        });
     }
 
-    private Database on(@Nullable Connection connection) {
-        return connection == null
-                ? database
-                : new Database(
-                        BorrowedConnections.ofCaller(new SingleConnectionDataSource(connection, true)),
-                        Timeouts.DEFAULT_TIMEOUT,
-                        explainer);
-    }
-
-    /** Runs work that begins a transaction with a {@link DataSourceTransactionManager}, on the connection of {@link #runOutside}. */
+    /** Like {@link #runOutside}, for work that begins a transaction with a manager of this data source. */
     public <T> T runWithManager(Supplier<T> work) {
-        return bypass.call(connection -> {
-            // The manager takes over a bound connection that is not synchronized, such as that of a JPA transaction
-            boolean isReplaced =
-                    TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder bound
-                            && (connection != null || !bound.isSynchronizedWithTransaction());
-            Object replaced = isReplaced ? TransactionSynchronizationManager.unbindResource(dataSource) : null;
-            if (connection != null) {
-                TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(connection));
-            }
+        return database.call(jdbc -> {
+            Runnable restore = TransactionOutcome.hideTransaction();
+            TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(jdbc.connection()));
             try {
                 return work.get();
             } finally {
-                if (connection != null) {
-                    TransactionSynchronizationManager.unbindResource(dataSource);
-                }
-                if (replaced != null) {
-                    TransactionSynchronizationManager.bindResource(dataSource, replaced);
-                }
+                TransactionSynchronizationManager.unbindResource(dataSource);
+                restore.run();
             }
         });
     }
 
-    /**
-     * Returns the transaction with which the thread's writes are committed or rolled back, or null if there is none.
+    /** Returns the transaction with which the thread's writes are committed or rolled back, or null if there is none.
      */
     public @Nullable ThreadTransaction find() {
         return ThreadTransaction.on(dataSource);
