@@ -138,8 +138,7 @@ public final class JdbcJobStore implements JobStore {
                 .sorted(Comparator.comparing(Change::job))
                 .toList();
         Set<Change> written = new HashSet<>();
-        for (int from = 0; from < sortedChanges.size(); from += MAX_BATCH_SIZE) {
-            List<Change> batch = sortedChanges.subList(from, Math.min(sortedChanges.size(), from + MAX_BATCH_SIZE));
+        for (List<Change> batch : Sql.split(sortedChanges, MAX_BATCH_SIZE)) {
             Map<Change, AtomicInteger> counts = run(Purpose.OTHER, jdbc -> write(jdbc, batch));
             batch.stream()
                     .filter(change -> Objects.requireNonNull(counts.get(change)).get() == 1)

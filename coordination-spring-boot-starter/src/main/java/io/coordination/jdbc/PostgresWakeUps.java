@@ -6,6 +6,7 @@ import io.coordination.channel.Channel;
 import io.coordination.discovery.Mailbox;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.notification.FallbackWakeUps;
 import io.coordination.jdbc.internal.notification.NotificationProbe;
 import io.coordination.jdbc.internal.notification.NotificationStatus;
@@ -187,15 +188,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         void stop() {
             isStopped = true;
             thread.interrupt();
-            Connection currentConnection = listenerConnection;
-            if (currentConnection != null) {
-                try {
-                    // An interrupt does not unblock a socket read
-                    currentConnection.abort(Runnable::run);
-                } catch (SQLException e) {
-                    log.debug("The listener connection is already closed", e);
-                }
-            }
+            Timeouts.abort(listenerConnection);
         }
 
         private void run() {

@@ -77,8 +77,7 @@ public final class TableMailbox implements Mailbox {
 
     @Override
     public void send(List<Packet> packets) {
-        for (int from = 0; from < packets.size(); from += BATCH_SIZE) {
-            List<Packet> batch = packets.subList(from, Math.min(packets.size(), from + BATCH_SIZE));
+        for (List<Packet> batch : Sql.split(packets, BATCH_SIZE)) {
             List<Object> values = new ArrayList<>();
             batch.forEach(packet -> values.addAll(List.of(packet.to(), address, ++sentCount, packet.text())));
             run(jdbc -> jdbc.update(

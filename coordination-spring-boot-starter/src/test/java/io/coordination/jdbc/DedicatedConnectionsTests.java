@@ -9,6 +9,7 @@ import com.mchange.v2.c3p0.ComboPooledDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.coordination.jdbc.internal.connection.PoolState;
+import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.RenewAnswer;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -47,6 +49,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -205,10 +208,46 @@ class DedicatedConnectionsTests {
     }
 
     @Test
+    void roleOfAWrapperIsNotBypassedIfOnlyItCanReadTheTable(CapturedOutput output) throws Exception {
+        admin.execute(
+                "create role %1$s_app superuser; grant %1$s_app to %1$s; grant usage on schema hidden to %1$s; alter role %1$s nosuperuser noinherit"
+                        .formatted(user));
+        JdbcLeaseStore leaseStore = leaseStore(new DelegatingDataSource(createHikariPool()) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = super.getConnection();
+                new Sql("set role " + user + "_app").executeOn(connection);
+                return connection;
+            }
+        });
+
+        acquireRenewAndRelease(leaseStore);
+
+        assertThat(output.getAll()).containsOnlyOnce("has different privileges");
+    }
+
+    @Test
+    void oneLostLoginDoesNotSelectThePool(CapturedOutput output) throws Exception {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        JdbcLeaseStore leaseStore = leaseStore(new DriverManagerDataSource(url + "?currentSchema=hidden", user, "") {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (isFirst.getAndSet(false)) {
+                    throw new SQLException("An I/O error occurred while sending to the backend.", "08006");
+                }
+                return super.getConnection();
+            }
+        });
+
+        acquireRenewAndRelease(leaseStore);
+
+        assertThat(output).doesNotContain("cannot open dedicated connections");
+    }
+
+    @Test
     void poolIsUsedWhenAnAdditionalLoginIsRefused(CapturedOutput output) throws Exception {
         DataSource pool = createHikariPool();
-pool.getConnection().close();
-DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
+        DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
         connections.getConnection().close();
         // From here on, each call needs a new connection
         connections.close();
@@ -222,8 +261,9 @@ DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
     @Test
     void openConnectionStaysInUseWhenAFurtherOneIsRefused(CapturedOutput output) throws Exception {
         DataSource pool = createHikariPool();
-        pool.getConnection().close();
-JdbcLeaseStore leaseStore = leaseStore(pool); admin.execute("alter role " + user + " nologin"); try (Connection onlyConnection = pool.getConnection()) {
+        JdbcLeaseStore leaseStore = leaseStore(pool);
+        admin.execute("alter role " + user + " nologin");
+        try (Connection onlyConnection = pool.getConnection()) {
             onlyConnection.createStatement().close();
             Stream.generate(() -> CompletableFuture.runAsync(
                             () -> {

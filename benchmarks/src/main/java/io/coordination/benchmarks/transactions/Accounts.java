@@ -31,6 +31,12 @@ class Accounts {
         deposit(key);
     }
 
+    @WithLock(name = "unfenced-account", key = "#key", fenced = false)
+    @Transactional
+    public void depositWithUnfencedLock(long key) {
+        deposit(key);
+    }
+
     @Transactional
     public void depositWithRowLock(long key) {
         addOne(key % ROWS, LockModeType.PESSIMISTIC_WRITE);

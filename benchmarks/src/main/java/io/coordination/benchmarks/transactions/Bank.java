@@ -8,9 +8,11 @@ import io.coordination.benchmarks.stores.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +39,9 @@ final class Bank implements AutoCloseable {
 
     private static final int ROWS_PER_INSERT = 1_000;
     private static final Duration READ_INTERVAL = Duration.ofMillis(10);
+
+    /** The setting for caught deadlocks needs instances of its own, which a fleet has no room for. */
+    private static final int MAX_BRANCHES_WITHOUT_DETECTION = 2;
 
     private final Instances instances = new Instances();
     private final List<Branch> branches = new ArrayList<>();
@@ -67,13 +72,30 @@ final class Bank implements AutoCloseable {
 
     void growTo(int size) {
         while (branches.size() < size) {
-            Instance instance = instances.start(properties, access == Access.JPA ? JpaAccounts.class : Accounts.class);
+            Class<?> accounts = access == Access.JPA ? JpaAccounts.class : Accounts.class;
+            Instance instance = instances.start(properties, accounts);
             Map<Contender, LongConsumer> calls = new EnumMap<>(Contender.class);
-            for (Contender contender : Contender.values()) {
+            for (Contender contender : EnumSet.complementOf(EnumSet.of(Contender.WITHOUT_DETECTION))) {
                 calls.put(contender, contender.createCall(instance, database, redisAddress));
+            }
+            // It changes nothing on PostgreSQL, and the latest release lacks it
+            if (database != Database.POSTGRESQL
+                    && branches.size() < MAX_BRANCHES_WITHOUT_DETECTION
+                    && System.getenv("RELEASE") == null) {
+                List<String> changed = new ArrayList<>(properties);
+                changed.add("coordination.locks.detect-caught-deadlocks=false");
+                calls.put(
+                        Contender.WITHOUT_DETECTION,
+                        Contender.WITHOUT_DETECTION.createCall(
+                                instances.start(changed, accounts), database, redisAddress));
             }
             branches.add(new Branch(instance.bean(JdbcTemplate.class), calls));
         }
+    }
+
+    /** Returns those that all instances have. */
+    Set<Contender> contenders() {
+        return branches.get(branches.size() - 1).calls().keySet();
     }
 
     Trial runNewKeys(Contender contender, int threads, Duration duration) throws InterruptedException {
@@ -117,7 +139,7 @@ final class Bank implements AutoCloseable {
                 })
                 .run(duration);
         System.out.println(database.label + ", " + access + ", " + threads + " threads, " + contender + ": " + trial);
-        if (total() - before < trial.succeeded() || (contender == Contender.STARTER && trial.failed() > 0)) {
+        if (total() - before < trial.succeeded() || (contender.isStarter() && trial.failed() > 0)) {
             throw new IllegalStateException(contender + " has lost an update or failed a call: " + trial);
         }
         return trial;

@@ -13,12 +13,18 @@ enum Contender {
     ADVISORY_LOCK("advisory lock"),
     REDISSON("Redisson"),
     REGISTRY("`JdbcLockRegistry`"),
+    UNFENCED("`@WithLock(fenced = false)`"),
+    WITHOUT_DETECTION("`@WithLock`, `detect-caught-deadlocks: false`"),
     STARTER("**`@WithLock`**");
 
     final String label;
 
     Contender(String label) {
         this.label = label;
+    }
+
+    boolean isStarter() {
+        return compareTo(UNFENCED) >= 0;
     }
 
     /** Returns a call that deposits into the account with the given key. */
@@ -32,7 +38,8 @@ enum Contender {
             case REDISSON -> under(ThirdPartyLockers.redissonClient(instance, redisAddress)::getLock, accounts);
             case REGISTRY ->
                 under(ThirdPartyLockers.jdbcRegistry(instance, isPostgres ? "postgresql" : "mysql")::obtain, accounts);
-            case STARTER -> accounts::depositWithLock;
+            case UNFENCED -> accounts::depositWithUnfencedLock;
+            case WITHOUT_DETECTION, STARTER -> accounts::depositWithLock;
         };
     }
 

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures a locked transaction. The environment variables {@code DATABASES} and {@code ACCESS} limit the run, and {@code MYSQLD} names MySQL's program. */
@@ -58,7 +57,7 @@ public final class TransactionsSuite {
         LogSilencer.silence();
         page.addList(List.of(
                 "Each call reads and updates one row in a transaction. The run fails if an update is lost, or a call of the starter fails.",
-                "Each instance has the README's setup, with the defaults v2 and a pool of 10 connections. Only the starter's lock is a fenced lease.",
+                "Each instance has the README's setup, with the defaults v2 and a pool of 10 connections. Only the starter's lock is a fenced lease. With `fenced = false`, it promises what Redisson does.",
                 "A relay delays each response of a database or Redis by " + Servers.DEFAULT_DELAY.toMillis()
                         + " ms. The databases flush each commit. Redis keeps nothing on disk.",
                 "Instances, relay and servers share the machine, so " + MANY_THREADS
@@ -94,7 +93,7 @@ public final class TransactionsSuite {
 
     private void warmUp(Bank bank) throws Exception {
         for (int turn = 0; turn < (isWarm ? LATER_WARM_UP_TURNS : FIRST_WARM_UP_TURNS); turn++) {
-            for (Contender contender : Contender.values()) {
+            for (Contender contender : bank.contenders()) {
                 // These two have far more code to compile
                 int iterations = contender == Contender.STARTER || contender == Contender.REDISSON ? 12 : 1;
                 Trial unused = bank.runNewKeys(
@@ -118,7 +117,7 @@ public final class TransactionsSuite {
                         MANY_THREADS + " threads, calls per second",
                         "hot key, calls per second",
                         "reads beside it, 99th percentile, ms"),
-                Stream.of(Contender.values())
+                bank.contenders().stream()
                         .map(contender -> List.of(
                                 contender.label,
                                 format(one.get(contender), Trial::medianMillis),
@@ -138,6 +137,13 @@ public final class TransactionsSuite {
                 .add(
                         title + ", one thread: ratio to Redisson's time",
                         Trials.ratio(one, Contender.REDISSON, Contender.STARTER));
+        for (Contender variant : List.of(Contender.UNFENCED, Contender.WITHOUT_DETECTION)) {
+            if (bank.contenders().contains(variant)) {
+                ratios.add(
+                        title + ", hot key, " + variant.label + ": ratio to Redisson",
+                        Trials.ratio(hot.deposits(), variant, Contender.REDISSON));
+            }
+        }
     }
 
     private void measureFleet(Bank bank, Database database) throws InterruptedException {
@@ -156,7 +162,7 @@ public final class TransactionsSuite {
             throws InterruptedException {
         Map<Contender, Trials> results = new EnumMap<>(Contender.class);
         for (int round = 0; round < rounds; round++) {
-            for (Contender contender : Contender.values()) {
+            for (Contender contender : bank.contenders()) {
                 results.computeIfAbsent(contender, key -> new Trials())
                         .add(bank.runNewKeys(contender, threads, duration));
             }
@@ -166,7 +172,8 @@ public final class TransactionsSuite {
 
     private HotResults measureHotKey(Bank bank, int threads, Duration duration) throws InterruptedException {
         HotResults results = new HotResults(new EnumMap<>(Contender.class), new EnumMap<>(Contender.class));
-        Set<Contender> locks = EnumSet.complementOf(EnumSet.of(Contender.NO_LOCK));
+        Set<Contender> locks = EnumSet.copyOf(bank.contenders());
+        locks.remove(Contender.NO_LOCK);
         for (Contender contender : locks) {
             // New instances must open their connections first
             Bank.HotTrial unused = bank.runHotKey(contender, threads, iteration.dividedBy(4));

@@ -67,10 +67,10 @@ public final class CachedRead<T> {
         return reads.send(true);
     }
 
-    /** Returns null once a read has taken 2 s, counted from its start. The read then goes on. */
+    /** Returns null after 2 s, while the read goes on. If there is a former value, they count from the read's start. */
     @Nullable
     T tryRefresh() {
-        Long since = readingSince;
+        Long since = value == null ? null : readingSince;
         Duration remaining = MAX_WAIT_FOR_POOL.minusNanos(since == null ? 0 : System.nanoTime() - since);
         return remaining.isNegative() ? null : reads.trySend(true, remaining);
     }

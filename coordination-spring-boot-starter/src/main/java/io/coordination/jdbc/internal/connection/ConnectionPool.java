@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.support.JdbcUtils;
 
 /**
  * The few connections of {@link OwnConnections}. They are opened on demand and closed when idle. If the database refuses
@@ -57,6 +58,10 @@ final class ConnectionPool {
 
     private record Entry(Connection connection, Origin origin, long openedAt, long usedAt) {
 
+        void close() {
+            JdbcUtils.closeConnection(connection);
+        }
+
         boolean needsValidation() {
             return System.nanoTime() - usedAt >= VALIDATION_INTERVAL;
         }
@@ -87,7 +92,6 @@ final class ConnectionPool {
      * @param isSuspended whether each call must close its connection
      */
     ConnectionPool(Duration idleTimeout, BooleanSupplier isSuspended) {
-
         this.idleTimeout = idleTimeout;
         this.isSuspended = isSuspended;
     }
@@ -158,7 +162,7 @@ final class ConnectionPool {
                 replaceDeniedConnection(entry);
             } else {
                 // After a failover, a connection can be alive but point to a read-only server
-                close(entry);
+                entry.close();
             }
             throw failure;
         }
@@ -172,7 +176,7 @@ final class ConnectionPool {
         try {
             formerUser = entry.connection().getMetaData().getUserName();
         } finally {
-            close(entry);
+            entry.close();
         }
         closeIdle();
         Entry replacement = open(entry.origin());
@@ -241,7 +245,6 @@ final class ConnectionPool {
         lock.lock();
         try {
             slotOwners.remove(Thread.currentThread());
-
             slotFreed.signalAll();
         } finally {
             lock.unlock();
@@ -253,14 +256,14 @@ final class ConnectionPool {
         Entry entry = takeIdle(request.origin());
         if (entry != null) {
             if (System.nanoTime() - entry.openedAt() > MAXIMUM_AGE) {
-                close(entry);
+                entry.close();
             } else if (request.purpose() == Purpose.READ
                     || !entry.needsValidation()
                     || entry.connection().isValid((int) VALIDATION_TIMEOUT.toSeconds())) {
                 return entry;
             } else {
                 // The other idle connections are most likely broken too
-                close(entry);
+                entry.close();
                 closeIdle();
             }
         }
@@ -334,16 +337,8 @@ final class ConnectionPool {
     private void closeIdle(Predicate<Entry> filter) {
         for (Entry entry : List.copyOf(idleConnections)) {
             if (filter.test(entry) && idleConnections.remove(entry)) {
-                close(entry);
+                entry.close();
             }
-        }
-    }
-
-    private static void close(Entry entry) {
-        try {
-            entry.connection().close();
-        } catch (SQLException ex) {
-            log.debug("Failed to close a dedicated connection", ex);
         }
     }
 }

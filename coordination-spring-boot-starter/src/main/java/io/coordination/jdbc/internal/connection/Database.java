@@ -90,13 +90,9 @@ public final class Database {
             } catch (SQLException failure) {
                 throw new CannotGetJdbcConnectionException(
                         "Failed to obtain a connection outside the caller's transaction", failure);
-            } catch (PendingLookupException refusal) {
-                if (attempt == MAX_ATTEMPTS) {
-                    throw refusal;
-                }
-                refusal.awaitLookup();
             } catch (DataAccessException failure) {
-                if (attempt == MAX_ATTEMPTS || !SqlErrors.isRetryable(failure)) {
+                if (attempt == MAX_ATTEMPTS
+                        || !SqlErrors.isRetryable(failure) && !(failure instanceof PendingLookupException)) {
                     throw failure;
                 }
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MIN_BACKOFF << attempt) + 1);

@@ -1,13 +1,11 @@
 package io.coordination.jdbc.internal.connection;
 
 import java.lang.reflect.Method;
-import java.sql.Connection;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +15,6 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.beans.PropertyAccessor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -33,13 +30,15 @@ public final class KnownDataSources {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final int MAX_WRAPPER_DEPTH = 20;
 
-    /** The settings readers of pools, keyed by class name because all of these classes are optional dependencies. */
-    private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
-            "com.zaxxer.hikari.HikariDataSource", pool -> HikariSettingsReader.of(pool),
-            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
-            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
-            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
-            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings);
+    private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
+
+    /** By name, because all of these classes are optional dependencies. */
+    private static final List<String> POOLS = List.of(
+            "com.alibaba.druid.pool.DruidDataSource",
+            "com.mchange.v2.c3p0.ComboPooledDataSource",
+            HIKARI,
+            "org.apache.commons.dbcp2.BasicDataSource",
+            "org.apache.tomcat.jdbc.pool.DataSource");
 
     private static final List<String> UNPOOLED = List.of(
             "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
@@ -50,7 +49,7 @@ public final class KnownDataSources {
 
     /** Pools come first, because a pool also unwraps to the data source of its driver, which lacks its settings. */
     private static final SingletonSupplier<List<Class<?>>> PRESENT_TYPES =
-            SingletonSupplier.of(() -> Stream.concat(READERS.keySet().stream().sorted(), UNPOOLED.stream())
+            SingletonSupplier.of(() -> Stream.concat(POOLS.stream(), UNPOOLED.stream())
                     .filter(name -> ClassUtils.isPresent(name, KnownDataSources.class.getClassLoader()))
                     .<Class<?>>map(name -> ClassUtils.resolveClassName(name, KnownDataSources.class.getClassLoader()))
                     .toList());
@@ -92,7 +91,7 @@ public final class KnownDataSources {
 
     /** Whether the data source is itself a pool or a driver of a known kind, rather than a wrapper. */
     static boolean isKnown(DataSource dataSource) {
-        return findReader(dataSource) != null;
+        return findKind(dataSource) != null;
     }
 
     /**
@@ -124,7 +123,7 @@ public final class KnownDataSources {
         try {
             return onlyDelegates
                     ? isPlainHikariPool(unwrap(dataSource))
-                    : dataSource.getClass().getName().equals("com.zaxxer.hikari.HikariDataSource");
+                    : dataSource.getClass().getName().equals(HIKARI);
         } catch (Exception failure) {
             log.debug("Could not find the pool behind a data source", failure);
             return false;
@@ -152,7 +151,14 @@ public final class KnownDataSources {
 
     /** Returns null if the pool does not expose its settings. */
     static @Nullable ConnectionSettings readSettings(DataSource pool) {
-        return Objects.requireNonNull(findReader(pool)).apply(pool);
+        String kind = Objects.requireNonNull(findKind(pool));
+        if (UNPOOLED.contains(kind)) {
+            // A data source that shares a single connection cannot open new ones
+            return pool instanceof SingleConnectionDataSource
+                    ? null
+                    : new ConnectionSettings(pool::getConnection, null, null, List.of());
+        }
+        return kind.equals(HIKARI) ? HikariSettingsReader.of(pool) : readProperties(pool);
     }
 
     /** Returns the URL that is configured for a pool, without reading its credentials. */
@@ -163,16 +169,12 @@ public final class KnownDataSources {
                 .orElse(null);
     }
 
-    private static @Nullable Function<DataSource, @Nullable ConnectionSettings> findReader(DataSource layer) {
+    private static @Nullable String findKind(DataSource layer) {
         for (Class<?> type = layer.getClass();
                 type != null && !(layer instanceof Advised);
                 type = type.getSuperclass()) {
-            Function<DataSource, @Nullable ConnectionSettings> reader = READERS.get(type.getName());
-            if (reader != null) {
-                return reader;
-            }
-            if (UNPOOLED.contains(type.getName())) {
-                return KnownDataSources::readUnpooledSettings;
+            if (POOLS.contains(type.getName()) || UNPOOLED.contains(type.getName())) {
+                return type.getName();
             }
         }
         return null;
@@ -194,88 +196,40 @@ public final class KnownDataSources {
         return null;
     }
 
-    /** Returns null for a data source that shares a single connection, because it cannot open new ones. */
-    private static @Nullable ConnectionSettings readUnpooledSettings(DataSource connectionSource) {
-        return connectionSource instanceof SingleConnectionDataSource
-                ? null
-                : new ConnectionSettings(connectionSource::getConnection, null, null, List.of());
-    }
-
-    private static @Nullable ConnectionSettings readTomcatSettings(DataSource pool) {
-        PropertyAccessor settings = new BeanWrapperImpl(
-                Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
-        SqlCall<Connection> connectionSource = connectionSource(
-                settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
-        return connectionSource == null
+    /** Reads the settings of Tomcat, DBCP2, Druid or c3p0, which differ only in their names. */
+    private static @Nullable ConnectionSettings readProperties(DataSource pool) {
+        Object settings = Objects.requireNonNullElse(readProperty(pool, "poolProperties"), pool);
+        String url = (String) readProperty(settings, "url", "jdbcUrl");
+        Object properties = readProperty(settings, "dbProperties", "connectProperties", "properties");
+        DirectFieldAccessor fields = new DirectFieldAccessor(pool);
+        if (properties == null && fields.isReadableProperty("connectionProperties")) {
+            // DBCP2 has no public getter for them
+            properties = fields.getPropertyValue("connectionProperties");
+        }
+        Object initSql = readProperty(settings, "initSQL", "connectionInitSqls");
+        return url == null
                 ? null
                 : new ConnectionSettings(
-                        connectionSource,
-                        getStringProperty(settings, "defaultCatalog"),
-                        null,
-                        Stream.ofNullable(getStringProperty(settings, "initSQL"))
+                        ConnectionSettings.createOpener(
+                                url,
+                                (String) readProperty(settings, "driverClassName", "driverClass"),
+                                properties instanceof Map<?, ?> map ? map : Map.of(),
+                                (String) readProperty(settings, "username", "user"),
+                                (String) readProperty(settings, "password")),
+                        (String) readProperty(settings, "defaultCatalog"),
+                        (String) readProperty(settings, "defaultSchema"),
+                        (initSql instanceof Collection<?> all ? all.stream() : Stream.ofNullable(initSql))
+                                .map(String::valueOf)
                                 .toList());
     }
 
-    private static @Nullable ConnectionSettings readDbcpSettings(DataSource pool) {
-        PropertyAccessor settings = new BeanWrapperImpl(pool);
-        // The connection properties have no public getter
-        Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
-        SqlCall<Connection> connectionSource =
-                connectionSource(settings, "url", "driverClassName", "username", properties);
-        return connectionSource == null
-                ? null
-                : new ConnectionSettings(
-                        connectionSource,
-                        getStringProperty(settings, "defaultCatalog"),
-                        getStringProperty(settings, "defaultSchema"),
-                        getInitSql(settings));
-    }
-
-    private static @Nullable ConnectionSettings readDruidSettings(DataSource pool) {
-        PropertyAccessor settings = new BeanWrapperImpl(pool);
-        SqlCall<Connection> connectionSource = connectionSource(
-                settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
-        return connectionSource == null
-                ? null
-                : new ConnectionSettings(
-                        connectionSource, getStringProperty(settings, "defaultCatalog"), null, getInitSql(settings));
-    }
-
-    private static @Nullable ConnectionSettings readC3p0Settings(DataSource pool) {
-        PropertyAccessor settings = new BeanWrapperImpl(pool);
-        SqlCall<Connection> connectionSource =
-                connectionSource(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
-        return connectionSource == null ? null : new ConnectionSettings(connectionSource, null, null, List.of());
-    }
-
-    /**
-     * Returns a call that opens a connection with the pool's settings, or null if the pool has no URL. The string
-     * arguments are the names of the pool's properties.
-     */
-    private static @Nullable SqlCall<Connection> connectionSource(
-            PropertyAccessor settings,
-            String urlProperty,
-            String driverClassProperty,
-            String userProperty,
-            @Nullable Object properties) {
-        String jdbcUrl = getStringProperty(settings, urlProperty);
-        return jdbcUrl == null
-                ? null
-                : ConnectionSettings.createOpener(
-                        jdbcUrl,
-                        getStringProperty(settings, driverClassProperty),
-                        properties instanceof Map<?, ?> map ? map : Map.of(),
-                        getStringProperty(settings, userProperty),
-                        getStringProperty(settings, "password"));
-    }
-
-    private static @Nullable String getStringProperty(PropertyAccessor settings, String property) {
-        return (String) settings.getPropertyValue(property);
-    }
-
-    private static List<String> getInitSql(PropertyAccessor settings) {
-        return settings.getPropertyValue("connectionInitSqls") instanceof Collection<?> statements
-                ? statements.stream().map(String::valueOf).toList()
-                : List.of();
+    /** Returns the first of these properties that the object has. */
+    static @Nullable Object readProperty(Object settings, String... names) {
+        BeanWrapperImpl accessor = new BeanWrapperImpl(settings);
+        return Stream.of(names)
+                .filter(accessor::isReadableProperty)
+                .findFirst()
+                .map(accessor::getPropertyValue)
+                .orElse(null);
     }
 }

@@ -2,7 +2,7 @@ package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.connection.ConnectionPool.Request;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
-import io.coordination.jdbc.internal.connection.RouteTracker.State;
+import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
@@ -14,14 +14,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -35,7 +34,10 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 public final class OwnConnections {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
+    /** A connection that was rejected may have got its privileges since. */
+    private static final long ASK_AGAIN_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private record Answer(boolean isYes, long at) {}
 
     private static final class OtherDestinationException extends SQLTransientConnectionException {
 
@@ -62,11 +64,10 @@ public final class OwnConnections {
     private final BorrowedConnections borrowed;
     private final RouteTracker routes;
     private final Map<Connection, Destination> destinations = Collections.synchronizedMap(new WeakHashMap<>());
-    private final CallerConnections callers = new CallerConnections();
+    /** By physical connection, which never changes its server, but may share its URL with other tenants. */
+    private final Map<Connection, Map<Object, Answer>> answers = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** The connections that {@link Share#open} has returned. */
-    private final Set<Connection> keptConnections =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private volatile @Nullable Connection kept;
 
     /** @param tables the tables that own connections must be able to read if the application's can */
     OwnConnections(DataSource dataSource, ConnectionPool pool, Collection<String> tables) {
@@ -75,7 +76,7 @@ public final class OwnConnections {
         this.borrowed = BorrowedConnections.ofStore(dataSource);
         this.routes = new RouteTracker(dataSource, pool, borrowed);
         routes.tables.addAll(tables);
-        onSwitch(this::abortKeptConnections);
+        onSwitch(() -> Timeouts.abort(kept));
     }
 
     /** Returns the object behind {@link #asDataSource}, or a new one for any other data source. Opens no connection. */
@@ -123,8 +124,8 @@ public final class OwnConnections {
 
     /** Whether the data source would give the calling thread a connection of the pool that was last checked. */
     public boolean isSelectedBy(DataSource source) {
-        State known = routes.last();
-        return known != null && known.origin().isKnown() && known.origin().equals(Origin.of(source));
+        Route known = routes.route.getIfKnown();
+        return known != null && known.origin.isKnown() && known.origin.equals(Origin.of(source));
     }
 
     /** Whether the data source is known to lead where it did at the last check. Takes no connection. */
@@ -134,46 +135,70 @@ public final class OwnConnections {
 
     /** Returns where the data source has led at the last check, which must have happened. */
     public Destination destination() {
-        return route().destination();
+        return route().destination;
     }
 
     private Route route() {
-        return Objects.requireNonNull(routes.last()).route();
+        return Objects.requireNonNull(routes.route.getIfKnown());
     }
 
     /** Whether a caller's connection has the URL and the user of the starter's. Requires an earlier check. */
     public boolean hasSameLogin(Session caller) {
-        return callers.loginOf(caller).equals(route().login());
+        String login = route().login;
+        return ask(caller, login, () -> login.equals(caller.login()));
     }
 
     /** Whether a caller's connection can read a table of this qualified name, which may be a copy on another server. */
     public boolean sees(Session caller, String table) {
-        return callers.sees(caller, route(), table);
+        Route route = route();
+        return ask(
+                caller,
+                List.of(route.destination, table),
+                () -> caller.dialect().equals(route.dialect)
+                        && (!route.dialect.isSupported()
+                                || route.dialect.reachesTable(
+                                        caller, table, String.valueOf(route.destination.catalog()))));
     }
 
-    private void abortKeptConnections() {
-        for (Connection connection : keptConnections.toArray(new Connection[0])) {
-            try {
-                keptConnections.remove(connection);
-                connection.abort(Runnable::run);
-            } catch (SQLException alreadyClosed) {
-                log.debug("A connection to the former database is already closed", alreadyClosed);
-            }
+    /**
+     * Whether a caller's connection reaches the same table as the starter's. One URL may lead to several servers of a
+     * cluster, and one server may have several URLs.
+     *
+     * @param ownServer reads {@link Session#server} on a connection of the starter
+     */
+    public boolean reaches(Session caller, String table, Supplier<String> ownServer) {
+        Destination own = destination();
+        return sees(caller, table)
+                && ask(
+                        caller,
+                        own,
+                        () -> own.url().equals(caller.url()) || caller.server().equals(ownServer.get()));
+    }
+
+    /** Asks each question once for each connection of the application. None of them changes its transaction. */
+    private boolean ask(Session caller, Object question, BooleanSupplier query) {
+        Map<Object, Answer> earlier = answers.computeIfAbsent(
+                DriverTransactionStatus.unwrap(caller.connection()), unused -> new ConcurrentHashMap<>());
+        Answer answer = earlier.get(question);
+        if (answer == null || !answer.isYes() && System.nanoTime() - answer.at() > ASK_AGAIN_AFTER_NANOS) {
+            answer = new Answer(query.getAsBoolean(), System.nanoTime());
+            earlier.put(question, answer);
         }
+        return answer.isYes();
     }
 
-    private void requireDestination(State used, Connection own) throws SQLException {
+    private void requireDestination(Route used, Connection own) throws SQLException {
         Destination found = destinations.get(own);
         if (found == null) {
             found = Destination.of(own);
             destinations.put(own, found);
         }
-        require(used, found.equals(used.route().destination()));
+        require(used, found.equals(used.destination));
     }
 
-    private static void require(State used, boolean leadsThere) throws SQLException {
+    private static void require(Route used, boolean leadsThere) throws SQLException {
         if (!leadsThere) {
-            used.isOutdated().set(true);
+            used.isOutdated = true;
             throw new OtherDestinationException();
         }
     }
@@ -214,12 +239,12 @@ public final class OwnConnections {
             }
         }
 
-        private <T> T executeOn(State used, Purpose purpose, Duration timeout, ConnectionWork<T> work)
+        private <T> T executeOn(Route used, Purpose purpose, Duration timeout, ConnectionWork<T> work)
                 throws SQLException {
-            String problem = used.route().problemWith(table);
+            String problem = used.problemWith(table);
             if (problem == null) {
                 Request request = new Request(
-                        used.origin(), purpose == Purpose.RENEWAL ? Priority.RENEWAL : priority, purpose, timeout);
+                        used.origin, purpose == Purpose.RENEWAL ? Priority.RENEWAL : priority, purpose, timeout);
                 try {
                     return requireNoSwitchSince(used, pool.execute(request, connection -> {
                         requireDestination(used, connection);
@@ -230,42 +255,40 @@ public final class OwnConnections {
                         throw failure;
                     }
                     problem = "the database refused an additional connection: " + failure.getMessage();
-                    routes.fallBack(used, problem);
+                    used.problem = problem;
                 }
             }
             if (warning.once()) {
                 onFallback.accept(problem);
             }
             return requireNoSwitchSince(used, borrowed.execute(purpose, timeout, connection -> {
-                require(used, used.route().destination().isDatabaseOf(connection));
+                require(used, used.destination.isDatabaseOf(connection));
                 return work.execute(connection);
             }));
         }
 
         /** An answer of the former database must not be taken for one of the new database. */
-        private <T> T requireNoSwitchSince(State used, T result) throws SQLException {
-            if (!routes.leadsTo(used.route().destination())) {
+        private <T> T requireNoSwitchSince(Route used, T result) throws SQLException {
+            if (!used.destination.equals(routes.destination)) {
                 throw new SQLTransientConnectionException(
                         "The DataSource has switched to another database during this call.");
             }
             return result;
         }
 
-        /** Returns a connection that the caller may keep, and must close. A switch to another database aborts it. */
+        /** Returns a connection that the caller may keep, and must close. A switch to another database aborts the last. */
         public Connection open() throws SQLException {
-            State used = routes.get();
-            boolean isOwn = used.route().problemWith(table) == null;
-            Connection connection = isOwn ? used.origin().open() : borrowed.open();
+            Route used = routes.get();
+            boolean isOwn = used.problemWith(table) == null;
+            Connection connection = isOwn ? used.origin.open() : borrowed.open();
             try {
-                if (isOwn) {
-                    requireDestination(used, connection);
-                }
-                keptConnections.add(connection);
-                return connection;
+                require(used, !isOwn || Destination.of(connection).equals(used.destination));
             } catch (SQLException | RuntimeException failure) {
                 JdbcUtils.closeConnection(connection);
                 throw failure;
             }
+            kept = connection;
+            return connection;
         }
 
         @Override
@@ -275,8 +298,8 @@ public final class OwnConnections {
 
         /** Whether the last check has found that calls can bypass the application's pool. */
         public boolean bypassesPool() {
-            State known = routes.last();
-            return known != null && known.route().problemWith(table) == null;
+            Route known = routes.route.getIfKnown();
+            return known != null && known.problemWith(table) == null;
         }
 
         /**
@@ -285,13 +308,18 @@ public final class OwnConnections {
          * @throws PendingLookupException if the caller must return its connection first
          */
         public void follow(Session caller) {
-            try {
-                if (routes.getFor(caller, callers.isNew(caller)) == null) {
-                    throw new PendingLookupException(table, routes::awaitCheck);
-                }
-                callers.add(caller);
-            } catch (SQLException failure) {
-                throw new CannotGetJdbcConnectionException("Failed to find out where the DataSource leads", failure);
+            Route known = routes.route.getIfKnown();
+            // Behind a data source of an unknown kind, only a connection that leads elsewhere hints at a switch
+            if (known != null && !known.origin.isKnown()) {
+                ask(caller, List.of(known.destination), () -> {
+                    if (known.urlHash != caller.urlHash() || !known.destination.equals(caller.destination())) {
+                        known.isOutdated = true;
+                    }
+                    return true;
+                });
+            }
+            if (!routes.tryFollow(caller)) {
+                throw new PendingLookupException(table);
             }
         }
 
@@ -299,29 +327,9 @@ public final class OwnConnections {
         public <T> T refreshForCaller(CachedRead<T> read) {
             T value = isCurrent() && bypassesPool() ? read.refresh() : read.tryRefresh();
             if (value == null) {
-                throw new PendingLookupException(table, read::refresh);
+                throw new PendingLookupException(table);
             }
             return value;
-        }
-
-        /** Whether a caller's connection reaches the table of this qualified name that the starter's connections do. */
-        public boolean reaches(Session caller, String qualifiedTable) {
-            Route route = route();
-            return sees(caller, qualifiedTable) && callers.isOnServerOf(caller, route, this::readServer);
-        }
-
-        private String readServer() {
-            return refreshForCaller(new CachedRead<>(() -> {
-                try {
-                    return execute(
-                            Purpose.READ,
-                            Timeouts.DEFAULT_TIMEOUT,
-                            own -> Session.on(own, CallerConnections::serverOf));
-                } catch (SQLException failure) {
-                    throw new CannotGetJdbcConnectionException(
-                            "Failed to find out where the DataSource leads", failure);
-                }
-            }));
         }
 
         @Override

@@ -7,16 +7,8 @@ public final class PendingLookupException extends TransientDataAccessResourceExc
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Runnable lookup;
-
-    public PendingLookupException(String table, Runnable lookup) {
+    PendingLookupException(String table) {
         super("The connection pool may have been replaced, and has had no free connection yet with which to find the"
                 + " table " + table + ". Try again.");
-        this.lookup = lookup;
-    }
-
-    /** Waits for the lookup, after the caller has returned its connection. */
-    void awaitLookup() {
-        lookup.run();
     }
 }

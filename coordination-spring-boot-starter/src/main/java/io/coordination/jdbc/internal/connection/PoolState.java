@@ -4,7 +4,6 @@ import io.coordination.runtime.Workers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -13,7 +12,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
 import org.springframework.util.ClassUtils;
 
@@ -21,16 +19,17 @@ import org.springframework.util.ClassUtils;
 public final class PoolState {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-    private static final String HIKARI_WAITING = "hikariPoolMXBean.threadsAwaitingConnection";
-    private static final String HIKARI_ACTIVE = "hikariPoolMXBean.activeConnections";
-
-    /** The number of waiting threads in HikariCP, Tomcat, c3p0 and Druid. */
-    private static final List<String> WAITING =
-            List.of(HIKARI_WAITING, "waitCount", "numThreadsAwaitingCheckoutDefaultUser", "waitThreadCount");
-
-    /** The number of connections in use, and its maximum, in Tomcat, c3p0 and Druid. */
-    private static final Map<String, String> LIMITS =
-            Map.of("active", "maxActive", "numBusyConnectionsDefaultUser", "maxPoolSize", "activeCount", "maxActive");
+    // The names in HikariCP, Tomcat, c3p0, Druid and DBCP2. The last does not publish its waiting threads.
+    private static final String[] WAITING = {
+        "hikariPoolMXBean.threadsAwaitingConnection",
+        "waitCount",
+        "numThreadsAwaitingCheckoutDefaultUser",
+        "waitThreadCount"
+    };
+    private static final String[] ACTIVE = {
+        "hikariPoolMXBean.activeConnections", "active", "numBusyConnectionsDefaultUser", "activeCount", "numActive"
+    };
+    private static final String[] MAXIMUM = {"maximumPoolSize", "maxActive", "maxPoolSize", "maxTotal"};
 
     /** Longer than it takes to open a connection. */
     private static final Duration PROBE_PATIENCE = Duration.ofMillis(500);
@@ -45,16 +44,8 @@ public final class PoolState {
     /** Returns whether a connection is available without waiting, or true if that is unknown. */
     public static boolean hasSpareConnection(DataSource dataSource) {
         DataSource pool = KnownDataSources.findPool(dataSource);
-        if (pool == null) {
-            return true;
-        }
         // HikariCP also has waiting threads while it grows, and a free connection while it hands one over
-        int waiting = read(pool, HIKARI_WAITING);
-        return waiting >= 0
-                ? waiting + read(pool, HIKARI_ACTIVE) < read(pool, "maximumPoolSize")
-                : !isDbcpFull(pool)
-                        && LIMITS.entrySet().stream()
-                                .noneMatch(limit -> isFull(pool, limit.getKey(), limit.getValue()));
+        return pool == null || !isFull(pool, Math.max(0, read(pool, WAITING)));
     }
 
     /**
@@ -64,7 +55,10 @@ public final class PoolState {
         DataSource pool = KnownDataSources.findPool(dataSource);
         return pool == null
                 ? () -> isProbeWaiting(dataSource)
-                : () -> WAITING.stream().anyMatch(property -> read(pool, property) > 0) || isDbcpFull(pool);
+                : () -> {
+                    int waiting = read(pool, WAITING);
+                    return waiting > 0 || waiting < 0 && isFull(pool, 0);
+                };
     }
 
     /** Asks for a connection in the background, unless an earlier request is still waiting for one. */
@@ -92,33 +86,21 @@ public final class PoolState {
      * Returns the name of an exhausted pool. Returns null for a HikariCP pool with spare capacity, because that pool is only waiting for the database. Avoids the pool's {@code toString()}, which may contain a password.
      */
     static @Nullable String getNameIfExhausted(DataSource pool) {
-        if (read(pool, HIKARI_WAITING) < 0) {
+        if (read(pool, WAITING[0]) < 0) {
             return ClassUtils.getUserClass(pool).getName();
         }
-        return isHikariFull(pool) ? (String) new BeanWrapperImpl(pool).getPropertyValue("poolName") : null;
+        return isFull(pool, 0) ? (String) KnownDataSources.readProperty(pool, "poolName") : null;
     }
 
-    private static boolean isHikariFull(DataSource pool) {
-        return isFull(pool, HIKARI_ACTIVE, "maximumPoolSize");
-    }
-
-    /** DBCP2 does not publish its number of waiting threads. */
-    private static boolean isDbcpFull(DataSource pool) {
-        return isFull(pool, "numActive", "maxTotal");
-    }
-
-    private static boolean isFull(DataSource pool, String active, String maximum) {
-        int count = read(pool, active);
-        return count > 0 && count == read(pool, maximum);
+    private static boolean isFull(DataSource pool, int waiting) {
+        int maximum = read(pool, MAXIMUM);
+        return maximum > 0 && read(pool, ACTIVE) + waiting >= maximum;
     }
 
     /** Returns -1 if the pool has no such number. */
-    private static int read(DataSource pool, String property) {
+    private static int read(DataSource pool, String... names) {
         try {
-            BeanWrapperImpl accessor = new BeanWrapperImpl(pool);
-            return accessor.isReadableProperty(property) && accessor.getPropertyValue(property) instanceof Number number
-                    ? number.intValue()
-                    : -1;
+            return KnownDataSources.readProperty(pool, names) instanceof Number number ? number.intValue() : -1;
         } catch (BeansException closed) {
             return -1;
         }

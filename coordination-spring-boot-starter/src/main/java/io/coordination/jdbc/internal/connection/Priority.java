@@ -1,6 +1,6 @@
 package io.coordination.jdbc.internal.connection;
 
-/** Who asks for one of the starter's own connections. No kind can take the last connection of an earlier one. */
+/** Who asks for one of the starter's own connections. Later kinds leave connections to the earlier ones. */
 public enum Priority {
     RENEWAL(0),
     /** Locks, fencing tokens, jobs and links. */

@@ -1,77 +1,49 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.SqlErrors;
-import java.sql.Connection;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
 
-/**
- * Where a data source leads on a thread without a tenant, as a connection has shown.
- *
- * @param login the user and the URL
- * @param urlHash also depends on the parameters of the URL, which may select a schema
- * @param unreadableTables the starter's tables that this connection cannot read. After a comparison, only those that
- *     the application's connections can read
- * @param problem why own connections cannot be used, or null if they can
- */
-record Route(
-        Destination destination,
-        Dialect dialect,
-        String login,
-        int urlHash,
-        Set<String> unreadableTables,
-        @Nullable String problem) {
+/** Where a data source leads on a thread without a tenant, as one of its connections has shown. Thread-safe. */
+final class Route {
 
     static final String DIFFERENCE = "a connection opened with the pool's settings points to a different database or"
             + " schema, or has different privileges";
 
-    static Route of(Connection connection, Collection<String> tables) {
-        return Session.on(
-                connection,
-                jdbc -> new Route(
-                        jdbc.destination(),
-                        jdbc.dialect(),
-                        jdbc.login(),
-                        jdbc.urlHash(),
-                        tables.stream().filter(table -> !canRead(jdbc, table)).collect(Collectors.toSet()),
-                        null));
-    }
+    final Origin origin;
+    final Destination destination;
+    final Dialect dialect;
+    final String login;
 
-    /** Asks the catalog first, so that the table of an unused feature causes no error. */
-    private static boolean canRead(Session jdbc, String table) {
-        try {
-            return jdbc.catalog().map(catalog -> catalog.hasTable(jdbc, table)).orElse(true)
-                    && jdbc.queryForList("select id from " + table + " where id = ''")
-                            .isEmpty();
-        } catch (DataAccessException failure) {
-            if (SqlErrors.isConnectionFailure(failure)) {
-                throw failure;
-            }
-            return false;
-        }
-    }
+    /** Also depends on the parameters of the URL, which may select a schema. */
+    final int urlHash;
 
-    /** Returns this route of an own connection, as far as that of a pooled connection confirms it. */
-    Route comparedWith(Route pooled) {
-        Set<String> denied = new HashSet<>(unreadableTables);
-        denied.removeAll(pooled.unreadableTables);
-        return destination.equals(pooled.destination)
-                ? new Route(destination, dialect, login, urlHash, denied, null)
-                : pooled.withProblem(DIFFERENCE);
-    }
+    final long checkedAt = System.nanoTime();
 
-    Route withProblem(String reason) {
-        return new Route(destination, dialect, login, urlHash, Set.of(), reason);
+    /** The tables that this connection cannot read, although those of the application can. */
+    final Set<String> deniedTables = ConcurrentHashMap.newKeySet();
+
+    /** Why own connections cannot be used, or null if they can. */
+    volatile @Nullable String problem;
+
+    /** Whether the pool's settings are only trusted, because the pool has not answered yet. */
+    volatile boolean isAssumed;
+
+    /** Whether a connection has led elsewhere since. */
+    volatile boolean isOutdated;
+
+    Route(Origin origin, Session jdbc) {
+        this.origin = origin;
+        this.destination = jdbc.destination();
+        this.dialect = jdbc.dialect();
+        this.login = jdbc.login();
+        this.urlHash = jdbc.urlHash();
     }
 
     /** Returns why the feature of this table must use the application's pool, or null if it need not. */
     @Nullable
     String problemWith(String table) {
-        return unreadableTables.contains(table) ? DIFFERENCE : problem;
+        return deniedTables.contains(table) ? DIFFERENCE : problem;
     }
 }

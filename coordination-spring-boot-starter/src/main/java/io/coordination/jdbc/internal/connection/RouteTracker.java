@@ -3,23 +3,22 @@ package io.coordination.jdbc.internal.connection;
 import io.coordination.jdbc.internal.connection.ConnectionPool.Request;
 import io.coordination.jdbc.internal.connection.Connections.Purpose;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
-import io.coordination.runtime.internal.Delays;
-import io.coordination.runtime.internal.Mutex;
+import io.coordination.runtime.internal.Futures;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 
 /**
  * Finds out where a data source leads, and notices when the application switches it to another database.
@@ -34,7 +33,6 @@ final class RouteTracker {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TRUST_SETTINGS_AFTER = Duration.ofSeconds(1);
-    private static final Duration MAX_WAIT_OF_CALLER = Duration.ofSeconds(2);
 
     /** How often own connections are tried again while the application's pool is used. */
     private static final long RETRY_INTERVAL = Duration.ofMinutes(1).toNanos();
@@ -42,40 +40,17 @@ final class RouteTracker {
     /** One lost connection does not show that the settings are useless. */
     private static final int MAX_ATTEMPTS = 3;
 
-    /** @param isConfirmed false while the settings are only trusted */
-    record State(Route route, Origin origin, boolean isConfirmed, long checkedAt, AtomicBoolean isOutdated) {}
-
-    private final class Check {
-        final Origin origin;
-        final long startedAt = System.nanoTime();
-        final CompletableFuture<Optional<Route>> bySettings = new CompletableFuture<>();
-        final CompletableFuture<State> result;
-        volatile long askedPoolAt = startedAt;
-
-        Check(Origin origin) {
-            this.origin = origin;
-            this.result = WithoutTenant.start(() -> install(find(this), origin, true, startedAt));
-        }
-
-        boolean endsWithin(Duration wait) {
-            bySettings.join();
-            Duration remaining = wait.minusNanos(System.nanoTime() - askedPoolAt);
-            return Delays.completeOnTimeout(result.handle((state, failure) -> true), false, remaining)
-                    .join();
-        }
-    }
-
     final Set<String> tables = ConcurrentHashMap.newKeySet();
     final List<Runnable> switchListeners = new CopyOnWriteArrayList<>();
+    final CachedRead<Route> route = new CachedRead<>(this::checkIfDue);
+
+    /** Changes before the listeners are told of a switch, whereas the route changes after them. */
+    volatile @Nullable Destination destination;
+
     private final DataSource dataSource;
     private final ConnectionPool pool;
     private final Connections borrowed;
-    private final Mutex lock = new Mutex();
-    private @Nullable Check check;
-    private volatile @Nullable State state;
-
-    /** Changes before the listeners are told of a switch, whereas the state changes after them. */
-    private volatile @Nullable Destination destination;
+    private volatile @Nullable Destination ofLastCaller;
 
     RouteTracker(DataSource dataSource, ConnectionPool pool, Connections borrowed) {
         this.dataSource = dataSource;
@@ -83,161 +58,149 @@ final class RouteTracker {
         this.borrowed = borrowed;
     }
 
-    /** Returns null if a check is due. Takes no connection. */
+    /** Returns null if the data source may lead elsewhere by now. Takes no connection. */
     @Nullable
-    State getIfCurrent() {
-        State known = state;
-        return known != null && !known.isOutdated().get() && known.origin().isCurrent(dataSource) ? known : null;
+    Route getIfCurrent() {
+        Route known = route.getIfKnown();
+        return known != null && !known.isOutdated && known.origin.isCurrent(dataSource) ? known : null;
     }
 
-    /** Returns the result of the last check, even if another one is due. */
-    @Nullable
-    State last() {
-        return state;
-    }
-
-    boolean leadsTo(Destination expected) {
-        return expected.equals(destination);
+    private @Nullable Route getUnlessDue() {
+        Route known = getIfCurrent();
+        return known == null || known.problem != null && System.nanoTime() - known.checkedAt > RETRY_INTERVAL
+                ? null
+                : known;
     }
 
     /** May wait for the application's pool. If that fails, the next call checks again. */
-    State get() throws SQLException {
-        State known = getIfCurrent();
-        if (known == null) {
-            Check started = startCheck();
-            return trustSettingsIfSlow(started, null)
-                    ? Objects.requireNonNull(state)
-                    : WithoutTenant.await(started.result);
+    Route get() throws SQLException {
+        try {
+            return Objects.requireNonNullElseGet(getUnlessDue(), route::refresh);
+        } catch (DataAccessException failure) {
+            throw Objects.requireNonNullElseGet(SqlErrors.sqlCause(failure), () -> new SQLException(failure));
         }
-        if (!known.isConfirmed()
-                || known.route().problem() != null && System.nanoTime() - known.checkedAt() > RETRY_INTERVAL) {
-            startCheck();
-        }
-        return known;
     }
 
     /**
-     * For a caller that holds a connection, which may be the one that the check is waiting for. Returns null if it must
-     * return that connection, because it may have a tenant or may show a switch.
-     *
-     * @param isNew whether this connection is seen for the first time
+     * Checks for a caller that holds a connection, which may be the one that the check is waiting for. Returns false if
+     * it must return that connection, which may belong to a tenant or may show a switch.
      */
-    @Nullable
-    State getFor(Session caller, boolean isNew) throws SQLException {
-        State known = getIfCurrent();
-        // Behind a data source of an unknown kind, only a connection that leads elsewhere hints at a switch
-        if (known != null
-                && known.isConfirmed()
-                && (known.origin().isKnown() || !isNew || isFrom(known.route(), caller))) {
-            return known;
+    boolean tryFollow(Session caller) {
+        Route known = getIfCurrent();
+        if (known != null && !known.isAssumed) {
+            return true;
         }
         Destination ofCaller = caller.destination();
-        Check started = startCheck();
-        boolean isTrusted = trustSettingsIfSlow(started, ofCaller) && leadsTo(ofCaller);
-        if (!isTrusted && started.endsWithin(MAX_WAIT_OF_CALLER)) {
-            return WithoutTenant.await(started.result);
-        }
-        known = state;
+        ofLastCaller = ofCaller;
+        Route checked = known == null ? route.tryRefresh() : known;
+        Route last = route.getIfKnown();
         // Another schema under the same URL of an unknown pool is usually that of a tenant
-        boolean mayGoOn = known != null
-                && (leadsTo(ofCaller)
-                        || !known.origin().isKnown() && known.route().urlHash() == caller.urlHash());
-        return mayGoOn ? known : null;
+        return checked != null && !checked.isAssumed
+                || last != null
+                        && (last.destination.equals(ofCaller)
+                                || !last.origin.isKnown() && last.urlHash == caller.urlHash());
     }
 
-    private static boolean isFrom(Route route, Session caller) {
-        return route.urlHash() == caller.urlHash() && route.destination().equals(caller.destination());
+    private Route checkIfDue() {
+        Route former = route.getIfKnown();
+        if (former != null && getUnlessDue() != null) {
+            return former;
+        }
+        pool.closeIdle();
+        Route next = check(Origin.of(dataSource), former);
+        destination = next.destination;
+        if (former != null && !former.destination.equals(next.destination)) {
+            log.info("A DataSource leads to another database or schema now. The starter follows it.");
+            // Until the listeners have returned, other callers wait for the check
+            former.isOutdated = true;
+            switchListeners.forEach(Runnable::run);
+        }
+        return next;
     }
 
-    /** Waits for a check that is in progress, whatever its result. */
-    void awaitCheck() {
-        Optional.ofNullable(lock.<@Nullable Check>call(() -> check))
-                .ifPresent(started ->
-                        started.result.handle((found, failure) -> true).join());
-    }
-
-    private Check startCheck() {
-        return lock.call(() -> {
-            if (check == null || check.result.isDone() || !check.origin.isCurrent(dataSource)) {
-                if (state != null && getIfCurrent() == null) {
-                    pool.closeIdle();
-                }
-                check = new Check(Origin.withoutTenant(dataSource));
-            }
-            return check;
-        });
-    }
-
-    private boolean trustSettingsIfSlow(Check started, @Nullable Destination ofCaller) {
-        State former = state;
-        boolean wereRight = former != null && former.route().problem() == null;
-        Optional<Route> trusted = started.endsWithin(TRUST_SETTINGS_AFTER)
-                ? Optional.empty()
-                : started.bySettings
-                        .join()
-                        .filter(route -> wereRight || route.destination().equals(ofCaller));
-        trusted.ifPresent(route -> install(route.comparedWith(route), started.origin, false, started.startedAt));
-        return trusted.isPresent();
-    }
-
-    private Route find(Check running) throws SQLException {
+    private Route check(Origin origin, @Nullable Route former) {
         boolean isPlain = KnownDataSources.isPlainHikariPool(dataSource);
-        List<String> compared = isPlain || !running.origin.isKnown() ? List.of() : List.copyOf(tables);
-        ConnectionWork<Route> inspect = connection -> Route.of(connection, compared);
-        Request request = new Request(running.origin, Priority.RENEWAL, Purpose.OTHER, TIMEOUT);
         Route pooled = null;
         for (int attempt = 1; ; attempt++) {
-            Route own = null;
-            Exception failure = null;
+            Route own;
+            Set<String> unreadable = new HashSet<>();
             try {
-                own = pool.execute(request, inspect);
-            } catch (SQLException | DataAccessException unusable) {
-                failure = unusable;
-            } finally {
-                running.askedPoolAt = attempt == 1 ? System.nanoTime() : running.askedPoolAt;
-                running.bySettings.complete(Optional.ofNullable(own));
+                own = pool.execute(
+                        new Request(origin, Priority.RENEWAL, Purpose.OTHER, TIMEOUT),
+                        connection -> Session.on(connection, jdbc -> {
+                            tables.stream()
+                                    .filter(table -> !isPlain && !canRead(jdbc, table))
+                                    .forEach(unreadable::add);
+                            return new Route(origin, jdbc);
+                        }));
+            } catch (SQLException | DataAccessException failure) {
+                pooled = pooled == null ? inspectPooled(origin, Set.of()) : pooled;
+                if (attempt < MAX_ATTEMPTS && SqlErrors.isConnectionFailure(failure)) {
+                    continue;
+                }
+                pooled.problem = String.valueOf(failure.getMessage());
+                return pooled;
             }
-            if (own != null && isPlain) {
-                return own;
-            }
-            pooled = pooled == null ? borrowed.execute(Purpose.OTHER, TIMEOUT, inspect) : pooled;
-            if (own != null) {
-                return own.comparedWith(pooled);
-            }
-            if (attempt == MAX_ATTEMPTS || !SqlErrors.isConnectionFailure(Objects.requireNonNull(failure))) {
-                return pooled.withProblem(
-                        String.valueOf(Objects.requireNonNull(failure).getMessage()));
-            }
+            // The first check also starts the pool, which the application may rely on
+            return isPlain && former != null
+                    ? own
+                    : compareWithPool(
+                            own, unreadable, isPlain || former != null && former.problem == null && !former.isOutdated);
         }
     }
 
-    /** Uses the application's pool until the next check. */
-    void fallBack(State refused, String reason) {
-        lock.run(() -> {
-            if (refused.equals(state) && !refused.isOutdated().get()) {
-                install(refused.route().withProblem(reason), refused.origin(), true, System.nanoTime());
+    private Route compareWithPool(Route own, Set<String> unreadable, boolean areSettingsTrusted) {
+        CompletableFuture<Route> compared = WithoutTenant.start(() -> {
+            Route pooled = inspectPooled(own.origin, unreadable);
+            pooled.problem = Route.DIFFERENCE;
+            own.deniedTables.addAll(pooled.deniedTables);
+            return pooled.destination.equals(own.destination) ? own : pooled;
+        });
+        do {
+            if (Futures.await(compared, TRUST_SETTINGS_AFTER) || compared.isDone()) {
+                return Futures.join(compared);
+            }
+        } while (!areSettingsTrusted && !own.destination.equals(ofLastCaller));
+        own.isAssumed = !KnownDataSources.isPlainHikariPool(dataSource);
+        Object unused = compared.whenComplete((confirmed, failure) -> {
+            if (own.equals(confirmed)) {
+                own.isAssumed = false;
+            } else {
+                own.isOutdated = true;
             }
         });
+        return own;
     }
 
-    /** Returns the state that applies from now on, which is that of a later check if there has been one. */
-    private State install(Route route, Origin origin, boolean isConfirmed, long checkedAt) {
-        return lock.call(() -> {
-            State former = state;
-            if (former != null
-                    && (checkedAt - former.checkedAt() < 0 || checkedAt == former.checkedAt() && !isConfirmed)) {
-                return former;
+    /** @param unreadable the tables that an own connection cannot read */
+    private Route inspectPooled(Origin origin, Set<String> unreadable) {
+        try {
+            return borrowed.execute(
+                    Purpose.OTHER,
+                    TIMEOUT,
+                    connection -> Session.on(connection, jdbc -> {
+                        Route pooled = new Route(origin, jdbc);
+                        unreadable.stream()
+                                .filter(table -> canRead(jdbc, table))
+                                .forEach(pooled.deniedTables::add);
+                        return pooled;
+                    }));
+        } catch (SQLException failure) {
+            throw new CannotGetJdbcConnectionException("Failed to find out where the DataSource leads", failure);
+        }
+    }
+
+    /** Asks the catalog first, so that the table of an unused feature causes no error. */
+    private static boolean canRead(Session jdbc, String table) {
+        try {
+            return jdbc.catalog().map(catalog -> catalog.hasTable(jdbc, table)).orElse(true)
+                    && jdbc.queryForList("select id from " + table + " where id = ''")
+                            .isEmpty();
+        } catch (DataAccessException failure) {
+            if (SqlErrors.isConnectionFailure(failure)) {
+                throw failure;
             }
-            destination = route.destination();
-            if (former != null && !former.route().destination().equals(destination)) {
-                log.info("A DataSource leads to another database or schema now. The starter follows it.");
-                // Until the listeners have returned, other callers wait for the check
-                former.isOutdated().set(true);
-                switchListeners.forEach(Runnable::run);
-            }
-            State next = new State(route, origin, isConfirmed, checkedAt, new AtomicBoolean());
-            state = next;
-            return next;
-        });
+            return false;
+        }
     }
 }

@@ -102,6 +102,12 @@ public final class Session extends JdbcTemplate {
         return ask(open -> open.getMetaData().getUserName() + " at " + Destination.urlOf(open));
     }
 
+    /** Returns a text that differs between servers. May cost a round trip. */
+    public String server() {
+        String query = dialect().serverIdentityQuery();
+        return query == null ? url() : String.valueOf(queryForObject(query, String.class));
+    }
+
     /** May cost a round trip. */
     public Destination destination() {
         return ask(Destination::of);

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,17 @@ public final class Timeouts {
             return previous;
         } catch (SQLFeatureNotSupportedException unsupported) {
             return millis;
+        }
+    }
+
+    /** Closes a connection on which another thread may be waiting, as an interrupt does not end a socket's read. */
+    public static void abort(@Nullable Connection connection) {
+        try {
+            if (connection != null) {
+                connection.abort(Runnable::run);
+            }
+        } catch (SQLException alreadyClosed) {
+            log.debug("A connection could not be aborted", alreadyClosed);
         }
     }
 

@@ -152,12 +152,7 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         int maximum = 512;
         if (strings.size() > maximum) {
             return new Sql("(")
-                    .addEach(
-                            IntStream.iterate(0, from -> from < strings.size(), from -> from + maximum)
-                                    .boxed()
-                                    .toList(),
-                            " or ",
-                            from -> in(column, strings.subList(from, Math.min(strings.size(), from + maximum))))
+                    .addEach(Sql.split(strings, maximum), " or ", part -> in(column, part))
                     .add(")");
         }
         // Pad to a power of two to limit the number of distinct prepared statements
@@ -177,9 +172,8 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return table;
     }
 
-    /** Returns the start of a statement that deletes rows by id. */
-    default String deleteByIdPrefix(String table) {
-        return "delete from " + table;
+    default Sql deleteByIds(String table, List<String> ids) {
+        return new Sql("delete from " + table + " where ").add(in("id", ids));
     }
 
     /** Updates rows by id and returns the row count. */

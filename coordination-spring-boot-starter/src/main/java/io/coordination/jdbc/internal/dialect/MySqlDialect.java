@@ -168,9 +168,10 @@ public record MySqlDialect() implements Dialect {
 
     /** MySQL ignores {@code force index} in a delete, and obeys the hint. Only MariaDB executes the other comments. */
     @Override
-    public String deleteByIdPrefix(String table) {
-        return "delete /*+ index(" + StringUtils.unqualify(table) + " primary) */ /*M! " + table + " */ from " + table
-                + " /*M! force index (primary) */";
+    public Sql deleteByIds(String table, List<String> ids) {
+        return new Sql("delete /*+ index(" + StringUtils.unqualify(table) + " primary) */ /*M! " + table + " */ from "
+                        + table + " /*M! force index (primary) */ where ")
+                .add(in("id", ids));
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 
 /** A builder for the text of an SQL statement and its parameters. */
@@ -31,6 +32,13 @@ public final class Sql {
         String[] texts = new String[items.size()];
         Arrays.setAll(texts, index -> text.apply(items.get(index)));
         return texts;
+    }
+
+    /** Returns parts that each fit into one statement. */
+    public static <T> List<List<T>> split(List<T> items, int maximum) {
+        return IntStream.iterate(0, from -> from < items.size(), from -> from + maximum)
+                .mapToObj(from -> items.subList(from, Math.min(items.size(), from + maximum)))
+                .toList();
     }
 
     public Sql add(String part, Object... parameters) {

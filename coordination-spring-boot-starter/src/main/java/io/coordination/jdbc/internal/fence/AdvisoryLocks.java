@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.fence;
 
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.transaction.AfterEnd;
@@ -71,11 +72,7 @@ final class AdvisoryLocks {
         try {
             sql.executeOn(connection);
         } catch (SQLException failure) {
-            try {
-                physical.abort(Runnable::run);
-            } catch (SQLException alreadyClosed) {
-                failure.addSuppressed(alreadyClosed);
-            }
+            Timeouts.abort(physical);
             log.warn("An advisory lock could not be released, so its connection was closed", failure);
         }
     }

@@ -84,11 +84,7 @@ public record FenceRows(
 
     /** Returns parts that fit into one statement. */
     static List<List<LeaseFence>> split(List<LeaseFence> fences) {
-        List<List<LeaseFence>> parts = new ArrayList<>();
-        for (int from = 0; from < fences.size(); from += MAX_ROWS) {
-            parts.add(fences.subList(from, Math.min(fences.size(), from + MAX_ROWS)));
-        }
-        return parts;
+        return Sql.split(fences, MAX_ROWS);
     }
 
     /** Returns the rows as the caller's transaction sees them. */

@@ -273,10 +273,9 @@ public final class LockRows {
     /** Returns the existing rows of the given locks, using one statement per thousand locks. */
     public Map<Resource, LeaseRow> readLocks(Session jdbc, List<Resource> locks) {
         Map<Resource, LeaseRow> found = new HashMap<>();
-        for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
+        for (List<Resource> part : Sql.split(locks, LeaseBatches.MAXIMUM_SIZE)) {
             Map<String, Resource> rowsById =
-                    locks.subList(from, Math.min(locks.size(), from + LeaseBatches.MAXIMUM_SIZE)).stream()
-                            .collect(Collectors.toMap(this::id, Function.identity(), (first, duplicate) -> first));
+                    part.stream().collect(Collectors.toMap(this::id, Function.identity(), (first, duplicate) -> first));
             read(jdbc, List.copyOf(rowsById.keySet())).forEach((id, row) -> found.put(rowsById.get(id), row));
         }
         return found;
@@ -307,7 +306,7 @@ public final class LockRows {
     }
 
     void delete(Session jdbc, List<String> ids) {
-        dialect.update(jdbc, deleteStatement(ids), Commit.MAY_BE_LOST);
+        dialect.update(jdbc, dialect.deleteByIds(table, ids), Commit.MAY_BE_LOST);
     }
 
     /** Returns the condition for the rows of locks that have not been held for the given duration. */
@@ -316,10 +315,6 @@ public final class LockRows {
                 "lease_until < " + dialect.now() + " - ? and token_base < " + dialect.now() + " - ?",
                 Sql.toMicros(age),
                 Sql.toMicros(age));
-    }
-
-    private Sql deleteStatement(List<String> ids) {
-        return new Sql(dialect.deleteByIdPrefix(table) + " where ").add(dialect.in("id", ids));
     }
 
     private String update() {

@@ -278,11 +278,6 @@ public final class DurableTables {
                         entry.key());
     }
 
-    /** Returns a statement that deletes rows by id. */
-    public static Sql deleteSql(Dialect dialect, String table, List<String> ids) {
-        return new Sql(dialect.deleteByIdPrefix(table) + " where ").add(dialect.in("id", ids));
-    }
-
     public static long mapLong(ResultSet row, int index) throws SQLException {
         return row.getLong(1);
     }

@@ -47,7 +47,7 @@ final class ForeignMessages {
                     RETENTION);
             List<String> ids = statements.queryNow(expiredRowsQuery, DurableTables::mapString);
             if (!ids.isEmpty()) {
-                statements.execute(DurableTables.deleteSql(statements.dialect, tables.cursor, ids));
+                statements.execute(statements.dialect.deleteByIds(tables.cursor, ids));
             }
             return true;
         });

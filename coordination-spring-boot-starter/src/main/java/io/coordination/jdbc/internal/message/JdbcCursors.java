@@ -155,8 +155,7 @@ public final class JdbcCursors implements Cursors {
                             .forEach(cursor -> statements.execute(
                                     existingIds.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
                     if (!changes.delete().isEmpty()) {
-                        statements.execute(DurableTables.deleteSql(
-                                statements.dialect,
+                        statements.execute(statements.dialect.deleteByIds(
                                 tables.cursor,
                                 changes.delete().stream().map(tables::id).toList()));
                     }

@@ -158,7 +158,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                 .filter(existingKeys::contains)
                 .toList();
         if (!replaced.isEmpty()) {
-            statements.execute(DurableTables.deleteSql(dialect, tables.key, replaced));
+            statements.execute(dialect.deleteByIds(tables.key, replaced));
         }
         insert(
                 tables.key + " (id, listener_id, owner, due_at, failed_position, attempts)",

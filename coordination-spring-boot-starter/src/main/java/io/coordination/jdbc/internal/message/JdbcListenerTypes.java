@@ -62,8 +62,7 @@ public record JdbcListenerTypes(DurableTables tables) implements ListenerTypes {
                 .toList();
         if (!ids.isEmpty()) {
             tables.inTransaction(
-                    Commit.DURABLE,
-                    statements -> statements.count(DurableTables.deleteSql(statements.dialect, tables.cursor, ids)));
+                    Commit.DURABLE, statements -> statements.count(statements.dialect.deleteByIds(tables.cursor, ids)));
         }
     }
 }

@@ -194,7 +194,7 @@ public final class JdbcTopicLog implements TopicLog {
         return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
             List<String> ids = statements.queryNow(selectIds.apply(statements.dialect), DurableTables::mapString);
             if (!ids.isEmpty()) {
-                statements.execute(DurableTables.deleteSql(statements.dialect, tables.log, ids));
+                statements.execute(statements.dialect.deleteByIds(tables.log, ids));
             }
             return ids.size();
         });

@@ -111,9 +111,7 @@ final class TransactionMessages implements TransactionSynchronization {
 
     /** The application has undone the rows that the update misses, perhaps without Spring's knowledge. */
     private void stamp(Statements pipeline) {
-        for (int from = 0; from < unstamped.size(); from += MAX_ROWS_PER_UPDATE) {
-            List<WrittenRow> rows =
-                    List.copyOf(unstamped.subList(from, Math.min(unstamped.size(), from + MAX_ROWS_PER_UPDATE)));
+        for (List<WrittenRow> rows : Sql.split(List.copyOf(unstamped), MAX_ROWS_PER_UPDATE)) {
             List<String> updated = MessageDialect.of(pipeline.dialect)
                     .updateOwnRows(
                             pipeline,

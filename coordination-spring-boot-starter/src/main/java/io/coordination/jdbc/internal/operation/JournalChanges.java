@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Updates and deletes rows in the journal of durable operations, always by id. */
 public record JournalChanges(JournalTables tables, Duration retention) {
@@ -27,9 +26,7 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     public record ProgressUpdate(String rootId, Progress expected, Progress next) {}
 
     static <T> List<List<T>> partition(List<T> items) {
-        return IntStream.iterate(0, from -> from < items.size(), from -> from + CHUNK_SIZE)
-                .mapToObj(from -> items.subList(from, Math.min(items.size(), from + CHUNK_SIZE)))
-                .toList();
+        return Sql.split(items, CHUNK_SIZE);
     }
 
     public void renew(String owner, Duration lease) {
@@ -141,7 +138,7 @@ public record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     private static void delete(Statements statements, String table, List<String> ids) {
-        partition(ids).forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
+        partition(ids).forEach(chunk -> statements.execute(statements.dialect.deleteByIds(table, chunk)));
     }
 
     /** Deletes the given end records and a batch of expired rows. Returns whether more expired rows may remain. */

@@ -36,9 +36,8 @@ public record RowSweep(Database database, String table, Function<Dialect, Sql> i
         while (!page.isLast()) {
             String after = page.lastId();
             page = readPage(database, table, after);
-            List<String> ids = findUnused(after, page.lastId());
-            for (int from = 0; from < ids.size(); from += DELETE_BATCH_SIZE) {
-                deleted += delete(ids.subList(from, Math.min(ids.size(), from + DELETE_BATCH_SIZE)));
+            for (List<String> ids : Sql.split(findUnused(after, page.lastId()), DELETE_BATCH_SIZE)) {
+                deleted += delete(ids);
             }
         }
         return deleted;
@@ -81,10 +80,7 @@ public record RowSweep(Database database, String table, Function<Dialect, Sql> i
     private int delete(List<String> ids) {
         return database.call(jdbc -> {
             Dialect dialect = jdbc.dialect();
-            Sql delete = new Sql(dialect.deleteByIdPrefix(table) + " where ")
-                    .add(dialect.in("id", ids))
-                    .add(" and ")
-                    .add(isUnused.apply(dialect));
+            Sql delete = dialect.deleteByIds(table, ids).add(" and ").add(isUnused.apply(dialect));
             return dialect.update(jdbc, delete, Commit.MAY_BE_LOST);
         });
     }

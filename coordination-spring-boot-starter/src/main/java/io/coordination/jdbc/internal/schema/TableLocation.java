@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class TableLocation {
 
     /** @param schemaPrefix the schema and a dot, or an empty string if the configured name needs none */
-    private record Place(Destination destination, String schemaPrefix, String defaultSchema) {}
+    private record Place(Destination destination, String server, String schemaPrefix, String defaultSchema) {}
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -51,6 +51,7 @@ public final class TableLocation {
         }
         return new Place(
                 own.destination(),
+                jdbc.server(),
                 qualified.substring(0, qualified.length() - table.length()),
                 jdbc.catalog()
                         .map(catalog -> jdbc.queryForObject("select " + catalog.currentSchemaSql(), String.class))
@@ -95,7 +96,11 @@ public final class TableLocation {
     }
 
     private Optional<String> prefixIfReached(Session caller, Place known) {
-        return Optional.of(known.schemaPrefix()).filter(prefix -> connections.reaches(caller, prefix + table));
+        return Optional.of(known.schemaPrefix())
+                .filter(prefix -> own.reaches(
+                        caller,
+                        prefix + table,
+                        () -> connections.refreshForCaller(place).server()));
     }
 
     /** Returns the reason why a connection that {@link #isReachedBy} has rejected cannot be used, and the remedy. */

@@ -36,8 +36,8 @@ record TimerFiring(DurableTables tables, OutboxWriter outbox) {
             List<DueTimer> due =
                     statements.queryNow(lockDueSql(dialect, from), (row, index) -> read(row, sender, needsBroadcast));
             if (!due.isEmpty()) {
-                statements.execute(DurableTables.deleteSql(
-                        dialect, tables.timer, due.stream().map(DueTimer::id).toList()));
+                statements.execute(dialect.deleteByIds(
+                        tables.timer, due.stream().map(DueTimer::id).toList()));
                 append(statements, due.stream().map(DueTimer::message).toList());
             }
             return due;

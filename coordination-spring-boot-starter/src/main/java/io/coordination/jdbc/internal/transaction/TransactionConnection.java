@@ -1,5 +1,6 @@
 package io.coordination.jdbc.internal.transaction;
 
+import io.coordination.jdbc.internal.connection.ConnectionWork;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
@@ -11,7 +12,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,14 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
-import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.ResourceHolderSynchronization;
@@ -208,10 +205,10 @@ public final class TransactionConnection {
     @Nullable
     Supplier<TransactionState> leaveMarker() {
         try {
-            ConnectionCallback<TransactionState> check = behavior().leaveMarker(get());
-            return check == null ? null : () -> ask(check);
-        } catch (SQLException failure) {
-            onFailure(failure);
+            return ask(connection -> Optional.ofNullable(behavior().leaveMarker(connection)))
+                    .<Supplier<TransactionState>>map(check -> () -> ask(check::doInConnection))
+                    .orElse(null);
+        } catch (DataAccessException failure) {
             if (!SqlErrors.isConnectionFailure(failure) && WARNING.once()) {
                 log.warn(
                         "A savepoint could not be set, so the starter cannot notice if the database rolls back this"
@@ -237,15 +234,11 @@ public final class TransactionConnection {
         });
     }
 
-    private <T> T ask(ConnectionCallback<T> question) {
-        try {
-            return Objects.requireNonNull(question.doInConnection(get()));
-        } catch (SQLException failure) {
-            onFailure(failure);
-            String task = "Completing the transaction";
-            DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, failure);
-            throw translated == null ? new UncategorizedSQLException(task, null, failure) : translated;
-        }
+    private <T> T ask(ConnectionWork<T> question) {
+        return Session.on(
+                get(),
+                jdbc -> jdbc.reportFailuresTo((failed, failure) -> onFailure(failure))
+                        .ask(question));
     }
 
     // ---- transactions without a known connection

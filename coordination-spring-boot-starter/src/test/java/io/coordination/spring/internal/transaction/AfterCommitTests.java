@@ -11,10 +11,12 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.jdbc.internal.dialect.PoolTimeouts;
+import io.coordination.lock.Resource;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;
 import io.coordination.timer.Timers;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -158,6 +163,37 @@ class AfterCommitTests {
         }
     }
 
+    /** Each caller reads after its commit, so the connection that it holds is busy. */
+    @Test
+    void allFeaturesShareSixConnections() throws IOException {
+        DataSource database = Server.POSTGRESQL.createDatabase();
+        try (DatabaseRelay relay = new DatabaseRelay(database);
+                HikariDataSource pool = Shop.pool(new DriverManagerDataSource(relay.url))) {
+            pool.setMaximumPoolSize(3);
+            try (Shop shop =
+                    new Shop(pool, database, Access.JDBC, List.of(Services.class), "coordination.store=jdbc")) {
+                Consumer<Runnable> afterARead = work -> shop.locked(
+                        Resource.of("order", Long.toString(Shop.newId())),
+                        () -> shop.inTransaction(() -> afterCommit(() -> {
+                            shop.jdbc.queryForList("select id from account");
+                            work.run();
+                        })));
+                Runnable caller = () -> IntStream.range(0, 5).forEach(call -> useEachFeature(shop, afterARead));
+
+                List<DatabaseRelay.Request> requests = relay.record(() -> Stream.generate(
+                                () -> CompletableFuture.runAsync(caller, task -> new Thread(task).start()))
+                        .limit(8)
+                        .toList()
+                        .forEach(CompletableFuture::join));
+
+                assertThat(requests.stream()
+                                .map(DatabaseRelay.Request::connection)
+                                .distinct())
+                        .hasSizeLessThanOrEqualTo(3 + 6);
+            }
+        }
+    }
+
     static void shrinkToOne(HikariDataSource pool) {
         pool.setMaximumPoolSize(1);
         pool.getHikariPoolMXBean().softEvictConnections();
@@ -174,8 +210,8 @@ class AfterCommitTests {
             try {
                 shop.bean(CrossInstanceSynchronizer.class).publish("sales", id);
                 timers.publishAfter("sales", key, id, HOUR);
-                timers.publishAfter("sales", "cancelled", id, HOUR);
-                assertThat(timers.cancel("sales", "cancelled")).isTrue();
+                timers.publishAfter("sales", "cancelled" + id, id, HOUR);
+                assertThat(timers.cancel("sales", "cancelled" + id)).isTrue();
                 assertThat(timers.find("sales", key)).isPresent();
                 pay(shop, "plain", key);
                 pay(shop, "expiring", key);

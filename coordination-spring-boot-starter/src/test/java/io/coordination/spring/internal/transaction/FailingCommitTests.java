@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.orm.jpa.JpaDialect;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -104,6 +107,24 @@ class FailingCommitTests {
             long id = Shop.newId();
             assertThatException().isThrownBy(() -> payments.sell(id, fault));
             assertThat(payments.refunds()).contains(id);
+        }
+    }
+
+    @Test
+    void refusalIsSeenWithoutChangingTheTypeOfTheJpaDialect() {
+        try (Shop jpa = Shop.start(Server.POSTGRESQL.createDatabase(), Access.JPA, List.of(Payments.class))) {
+            JpaTransactionManager manager = jpa.bean(JpaTransactionManager.class);
+            JpaDialect original = manager.getJpaDialect();
+            jpa.inTransaction(() -> jpa.addAccount(Shop.newId(), 0, () -> {}));
+            assertThat(manager.getJpaDialect()).isSameAs(original);
+
+            long id = Shop.newId();
+            assertThatException()
+                    .isThrownBy(() -> jpa.bean(Payments.class)
+                            .sell(id, () -> jpa.jdbc.update("insert into coupon values (1, 7), (2, 7)")));
+
+            assertThat(jpa.bean(Payments.class).refunds()).containsExactly(id);
+            assertThat(manager.getJpaDialect()).isInstanceOf(HibernateJpaDialect.class);
         }
     }
 

@@ -1,12 +1,15 @@
 package io.coordination.spring.internal.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.pool.HikariProxyConnection;
 import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.SpringTransactions;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.lock.Resource;
+import io.coordination.lock.StaleTokenException;
 import io.coordination.spring.internal.transaction.Shop.Access;
 import java.sql.Statement;
 import java.util.List;
@@ -36,6 +39,28 @@ class MarkerTests {
             assertThat(output.getAll()).doesNotContain("REPEATABLE READ");
             transactionMayChooseItsIsolation(shop);
             checkCommits(shop);
+        }
+    }
+
+    @ParameterizedTest
+    @StoreSource({"MARIADB", "MYSQL"})
+    void withoutDetectionTheTokenIsStillChecked(Server server) {
+        try (Shop shop = Shop.start(
+                server.createDatabase(), Access.JDBC, List.of(), "coordination.locks.detect-caught-deadlocks=false")) {
+            long id = shop.createAccount();
+            Runnable rollBack = () -> shop.jdbc.execute("rollback");
+            Runnable operation = () -> shop.bean(SpringTransactions.class).join(isCommitted -> {});
+
+            assertThatNoException().isThrownBy(() -> depositAnd(shop, id, rollBack));
+            assertThatThrownBy(() -> depositAnd(shop, id, () -> {
+                        operation.run();
+                        rollBack.run();
+                    }))
+                    .isInstanceOf(TransactionAbortedException.class);
+            assertThatThrownBy(() -> depositAnd(
+                            shop, id, () -> shop.outside.update("update coordination_fence set token = token + 1")))
+                    .isInstanceOf(StaleTokenException.class);
+            assertThat(shop.committedBalance(id)).isZero();
         }
     }
 
