@@ -64,9 +64,11 @@ public final class OwnConnections {
     private final BorrowedConnections borrowed;
     private final RouteTracker routes;
     private final Map<Connection, Destination> destinations = Collections.synchronizedMap(new WeakHashMap<>());
+
     /** By physical connection, which never changes its server, but may share its URL with other tenants. */
     private final Map<Connection, Map<Object, Answer>> answers = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /** The connection that {@link Share#open} has returned last, which a switch aborts. */
     private volatile @Nullable Connection kept;
 
     /** @param tables the tables that own connections must be able to read if the application's can */
@@ -276,7 +278,7 @@ public final class OwnConnections {
             return result;
         }
 
-        /** Returns a connection that the caller may keep, and must close. A switch to another database aborts the last. */
+        /** Returns a connection that the caller may keep, and must close. */
         public Connection open() throws SQLException {
             Route used = routes.get();
             boolean isOwn = used.problemWith(table) == null;

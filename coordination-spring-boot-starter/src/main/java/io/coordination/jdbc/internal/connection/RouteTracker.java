@@ -166,6 +166,7 @@ final class RouteTracker {
             if (own.equals(confirmed)) {
                 own.isAssumed = false;
             } else {
+                ofLastCaller = failure == null ? null : ofLastCaller;
                 own.isOutdated = true;
             }
         });

@@ -2,7 +2,6 @@ package io.coordination.jdbc.internal.timer;
 
 import io.coordination.channel.Body;
 import io.coordination.jdbc.internal.connection.Session;
-import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.message.DurableTables;
@@ -13,7 +12,6 @@ import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerStore;
 import io.coordination.work.internal.Headers;
-import java.util.List;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
@@ -63,8 +61,7 @@ final class TimerWriter {
     boolean cancel(TimerName name) {
         return prepare(name)
                 ? transaction.runInside(jdbc -> cancel(new Row(jdbc, name)))
-                : transaction.runOutside(jdbc -> Statements.runInTransaction(
-                        jdbc, dialect -> List.of("begin"), begun -> cancel(new Row(begun.flush(), name))));
+                : transaction.runInOwnTransaction(jdbc -> cancel(new Row(jdbc, name)));
     }
 
     private static boolean cancel(Row row) {

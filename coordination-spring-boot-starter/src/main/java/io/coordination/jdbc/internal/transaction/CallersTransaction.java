@@ -96,6 +96,14 @@ public final class CallersTransaction {
         });
     }
 
+    /** Like {@link #runOutside}, in a transaction of their own. */
+    public <T> T runInOwnTransaction(Function<Session, T> statements) {
+        return database.inOwnTransaction(jdbc -> {
+            jdbc.dialect().limitLockWait(jdbc);
+            return statements.apply(jdbc);
+        });
+    }
+
     /** Like {@link #runOutside}, for work that begins a transaction with a manager of this data source. */
     public <T> T runWithManager(Supplier<T> work) {
         return database.call(jdbc -> {
