@@ -86,6 +86,7 @@ class ConfigurationMetadataTests {
                         "coordination.locks.max-retries",
                         "coordination.locks.maximum-hold",
                         "coordination.locks.maximum-resources",
+                        "coordination.locks.detect-caught-deadlocks",
                         "coordination.locks.maximum-waiting",
                         "coordination.locks.names",
                         "coordination.locks.minimum-hold",
