@@ -150,6 +150,13 @@ public final class OwnConnections {
         return ask(caller, login, () -> login.equals(caller.login()));
     }
 
+    /** Whether {@link #hasSameLogin} has said yes to this connection. */
+    public boolean hadSameLogin(Connection caller) {
+        Answer answer = answers.getOrDefault(DriverTransactionStatus.unwrap(caller), Map.of())
+                .get(route().login);
+        return answer != null && answer.isYes();
+    }
+
     /** Whether a caller's connection can read a table of this qualified name, which may be a copy on another server. */
     public boolean sees(Session caller, String table) {
         Route route = route();

@@ -78,7 +78,7 @@ public final class Session extends JdbcTemplate {
     }
 
     @Override
-    protected DataAccessException translateException(String task, @Nullable String sql, SQLException failure) {
+    public DataAccessException translateException(String task, @Nullable String sql, SQLException failure) {
         failureListener.accept(connection, failure);
         return super.translateException(task, sql, failure);
     }

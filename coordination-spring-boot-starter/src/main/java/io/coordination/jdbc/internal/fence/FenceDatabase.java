@@ -21,6 +21,7 @@ import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -237,6 +238,11 @@ public final class FenceDatabase implements AutoCloseable {
     /** Whether the data source would give the calling thread a connection of this database's pool. */
     boolean isSelectedBy(DataSource source) {
         return own != null && setup.getIfKnown() != null && own.isSelectedBy(source);
+    }
+
+    /** Whether the connection is already known to have {@linkplain Access#DIRECT direct access}. */
+    boolean isDirect(Connection caller) {
+        return own != null && !isRouted() && isKnown() && own.hadSameLogin(caller);
     }
 
     Access access(Session caller) {

@@ -167,6 +167,12 @@ public final class TransactionFence {
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
     private boolean prepare(List<LeaseFence> added) {
 
+        if (!connection.isUnused()
+                && database.isDirect(connection.get())
+                && database.isUsedBy(transaction)
+                && raiser.unraised(added).isEmpty()) {
+            return true;
+        }
         if (database.isKnown() || connection.isUnused() || transaction.isReadOnly()) {
             raiser.tryRaise(added);
         }

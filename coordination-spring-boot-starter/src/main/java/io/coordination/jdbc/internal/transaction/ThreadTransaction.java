@@ -332,7 +332,7 @@ public final class ThreadTransaction {
 
     /** Makes the commit fail if the driver replays the transaction. Must precede each statement whose result matters. */
     public void refuseReplay() {
-        if (replay == null && connection != null) {
+        if (replay == null && connection != null && connection.needsMarker()) {
             replay = connection.call(ReplayCheck::start);
         }
     }

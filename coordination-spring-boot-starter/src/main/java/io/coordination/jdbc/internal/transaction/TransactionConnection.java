@@ -235,10 +235,12 @@ public final class TransactionConnection {
     }
 
     private <T> T ask(ConnectionWork<T> question) {
-        return Session.on(
-                get(),
-                jdbc -> jdbc.reportFailuresTo((failed, failure) -> onFailure(failure))
-                        .ask(question));
+        try {
+            return question.execute(get());
+        } catch (SQLException failure) {
+            onFailure(failure);
+            throw Session.on(get(), jdbc -> jdbc.translateException("Completing the transaction", null, failure));
+        }
     }
 
     // ---- transactions without a known connection

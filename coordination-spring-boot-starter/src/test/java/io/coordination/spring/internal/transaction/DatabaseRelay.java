@@ -106,7 +106,7 @@ public final class DatabaseRelay implements AutoCloseable {
         public void close() throws IOException {
             try (client) {
                 server.close();
-                between.get();
+                Object unused = between.get();
             }
         }
     }
