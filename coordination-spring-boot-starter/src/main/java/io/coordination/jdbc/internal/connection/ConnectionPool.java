@@ -279,7 +279,7 @@ final class ConnectionPool {
     }
 
     private @Nullable Entry takeIdle(Origin origin) {
-        for (Entry entry : idleConnections) {
+        for (Entry entry : List.copyOf(idleConnections)) {
             if (entry.origin().equals(origin) && idleConnections.remove(entry)) {
                 return entry;
             }

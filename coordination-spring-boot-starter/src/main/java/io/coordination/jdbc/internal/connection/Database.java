@@ -117,7 +117,6 @@ public final class Database {
 
     /** Runs statements in a transaction that the driver begins, which works on any database. */
     public <T> T inOwnTransaction(Function<Session, T> statements) {
-
         return call(session -> Objects.requireNonNull(new TransactionTemplate(
                         new DataSourceTransactionManager(Objects.requireNonNull(session.getDataSource())))
                 .execute(status -> {

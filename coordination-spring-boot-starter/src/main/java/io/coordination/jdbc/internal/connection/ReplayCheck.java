@@ -15,7 +15,7 @@ public record ReplayCheck(@Nullable String query, @Nullable String session) {
 
     /** Must precede the first statement whose result matters. */
     public static ReplayCheck start(Session jdbc) {
-        String query = jdbc.ask(jdbc.dialect()::sessionQueryIfReplaying);
+        String query = jdbc.ask(jdbc.dialect()::sessionQueryIfReplaying).orElse(null);
         return new ReplayCheck(query, query == null ? null : jdbc.queryForObject(query, String.class));
     }
 

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -120,9 +121,9 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
     /** Finds out what a new dedicated connection supports. */
     default void inspectDedicatedConnection(Connection connection) throws SQLException {}
 
-    /** Returns a query that identifies the session if the driver replays transactions, and otherwise null. */
-    default @Nullable String sessionQueryIfReplaying(Connection connection) throws SQLException {
-        return null;
+    /** Returns a query that identifies the session if the driver replays transactions. */
+    default Optional<String> sessionQueryIfReplaying(Connection connection) throws SQLException {
+        return Optional.empty();
     }
 
     /**

@@ -12,9 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -98,10 +98,10 @@ public record MySqlDialect() implements Dialect {
 
     /** The driver also lists the settings from its properties in the URL. */
     @Override
-    public @Nullable String sessionQueryIfReplaying(Connection connection) throws SQLException {
+    public Optional<String> sessionQueryIfReplaying(Connection connection) throws SQLException {
         return String.valueOf(connection.getMetaData().getURL()).contains("transactionReplay=true")
-                ? "select concat(connection_id(), ' ', (" + serverIdentityQuery() + "))"
-                : null;
+                ? Optional.of("select concat(connection_id(), ' ', (" + serverIdentityQuery() + "))")
+                : Optional.empty();
     }
 
     @Override

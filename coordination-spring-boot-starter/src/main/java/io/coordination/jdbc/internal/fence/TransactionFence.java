@@ -166,7 +166,6 @@ public final class TransactionFence {
 
     /** Runs the first step of fencing. Returns false if the transaction cannot be fenced. */
     private boolean prepare(List<LeaseFence> added) {
-
         if (!connection.isUnused()
                 && database.isDirect(connection.get())
                 && database.isUsedBy(transaction)

@@ -38,7 +38,6 @@ public final class PoolBypass implements Connections {
     /** Asked of the server, because a driver does not notice a statement that changes the schema or the role. */
     private record Login(
             String url, @Nullable String schema, @Nullable String user) {
-
         static Login of(Connection connection) {
             return Session.onCallers(connection, jdbc -> {
                 String query = "select " + jdbc.catalog().orElseThrow().currentSchemaSql() + ", current_user";

@@ -44,7 +44,6 @@ public final class TransactionTracker implements TransactionExecutionListener, T
 
     /** Returns the manager's tracker, after making it the last listener. Creates it if the manager has none. */
     public static TransactionTracker attachTo(ConfigurableTransactionManager manager) {
-
         // Copy the list, because transactions may be running
         List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
         TransactionTracker tracker = listeners.stream()

@@ -60,7 +60,6 @@ class LostConnectionTests {
             long id,
             @Nullable String cut,
             @Nullable Throwable failure) {
-
         boolean isRight() {
             Set<Integer> counts = Set.copyOf(call.countEffects(id));
             boolean isRefused =
@@ -112,7 +111,6 @@ class LostConnectionTests {
         FeatureCalls features = new FeatureCalls(shop);
         List<Run> runs = new ArrayList<>();
         for (Call call : features.list()) {
-
             Set<String> lost = ConcurrentHashMap.newKeySet();
             Run last;
             int count = 0;
@@ -120,7 +118,6 @@ class LostConnectionTests {
                 assertThat(count++).as("the runs of %s", call.name()).isLessThan(MAX_RUNS);
                 last = loseNext(loss, relay, call, features.createAccounts(), lost);
                 runs.add(last);
-
             } while (last.cut() != null || last.failure() != null);
             assertThat(lost).as("the cuts of %s", call.name()).hasSizeGreaterThan(1);
         }

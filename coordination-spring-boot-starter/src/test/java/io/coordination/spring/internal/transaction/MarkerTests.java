@@ -65,7 +65,6 @@ class MarkerTests {
     }
 
     private static void checkCommits(Shop shop) {
-
         depositAnd(shop, shop.createAccount(), () -> {});
         assertThatThrownBy(() -> depositAnd(shop, shop.createAccount(), () -> shop.jdbc.execute("rollback")))
                 .isInstanceOf(TransactionAbortedException.class);
