@@ -12,7 +12,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /**
- * Connections for locks that bypass the application's pool, which may be exhausted. {@link JdbcLeaseStore}, {@link JdbcRegistry}, {@link TableMailbox} and {@link PostgresWakeUps} share them. {@link #getConnection()} opens an additional connection for listening. {@link OwnConnections} has the rules.
+ * Connections for locks that bypass the application's pool, which may be exhausted. {@link JdbcLeaseStore},
+ * {@link JdbcRegistry}, {@link TableMailbox} and {@link PostgresWakeUps} share them. {@link #getConnection()} opens an
+ * additional connection for listening. {@link OwnConnections} has the rules.
  *
  * <p>This class is thread-safe.
  *

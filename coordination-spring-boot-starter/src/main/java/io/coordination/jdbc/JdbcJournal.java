@@ -46,9 +46,9 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Stores the journal of durable operations in the database that the application's transactions use. The journal uses the starter's own
- * connections, so that an exhausted pool delays neither the recording of steps nor the renewal of
- * the journal's lease. Concurrent calls of the same kind are batched into one statement.
+ * Stores the journal of durable operations in the database that the application's transactions use. The journal uses
+ * the starter's own connections, so that an exhausted pool delays neither the recording of steps nor the renewal of the
+ * journal's lease. Concurrent calls of the same kind are batched into one statement.
  *
  * <p>Thread-safe.
  *

@@ -181,7 +181,6 @@ public final class DurableOperationsAutoConfiguration {
                 journal.close();
                 throw unusable;
             }
-
             return journal;
         }
     }

@@ -37,7 +37,6 @@ public record FenceRows(
         String application,
         TableFormat format,
         boolean hasUsedAt,
-
         String writePrefix,
         String noWaitPrefix) {
 

@@ -14,7 +14,6 @@ import java.util.List;
 public enum Feature {
     LOCK(LockTable.SCRIPT, LockTable.DEFAULT_NAME, "jdbc.lock-table", ""),
     FENCE(FenceTable.SCRIPT, FenceTable.DEFAULT_NAME, "jdbc.fence-table", ""),
-
     INBOX(InboxTable.SCRIPT, InboxTable.DEFAULT_NAME, "jdbc.inbox-table", ""),
     STATE(StateTable.SCRIPT, StateTable.DEFAULT_NAME, "jdbc.state-table", ""),
     MAILBOX(MailboxTable.SCRIPT, MailboxTable.DEFAULT_NAME, "jdbc.mailbox-table", ""),

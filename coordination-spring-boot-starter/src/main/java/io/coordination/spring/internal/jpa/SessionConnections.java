@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Borrows a session's connection so that re-reading does not need a second one. A read that fails there neither reaches the caller nor aborts its transaction, unless it has lost the connection.
+ * Borrows a session's connection so that re-reading does not need a second one. A read that fails there neither reaches
+ * the caller nor aborts its transaction, unless it has lost the connection.
  */
 final class SessionConnections {
 

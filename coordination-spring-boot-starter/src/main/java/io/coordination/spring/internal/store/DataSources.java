@@ -242,7 +242,6 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             return false;
         }
         try {
-
             initializer(dataSource).create(tables(feature));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             boolean isRequired =
