@@ -199,6 +199,8 @@ class AheadOfTimeTests {
         "org.springframework.cache.interceptor.SimpleKey, equals",
         "org.springframework.orm.jpa.JpaTransactionManager, createEntityManagerForTransaction",
         "org.springframework.orm.jpa.JpaTransactionManager, getDataSource",
+        "org.springframework.orm.jpa.JpaDialect, beginTransaction",
+        "org.springframework.jdbc.support.SQLExceptionTranslator, translate",
         "org.springframework.jdbc.datasource.DataSourceTransactionManager, getDataSource",
         "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory, getConnection",
         "com.zaxxer.hikari.HikariDataSource, getHikariPoolMXBean",

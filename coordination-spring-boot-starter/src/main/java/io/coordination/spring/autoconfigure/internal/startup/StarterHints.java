@@ -98,6 +98,8 @@ public final class StarterHints implements RuntimeHintsRegistrar {
             "org.springframework.cache.CacheManager",
             "org.springframework.data.redis.connection.jedis.JedisConnectionFactory",
             "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory",
+            "org.springframework.jdbc.support.SQLExceptionTranslator",
+            "org.springframework.orm.jpa.JpaDialect",
             "org.springframework.security.web.csrf.CsrfTokenRequestAttributeHandler$SupplierCsrfToken",
             "org.springframework.security.web.csrf.DefaultCsrfToken");
 
