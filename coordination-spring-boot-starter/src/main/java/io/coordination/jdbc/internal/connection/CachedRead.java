@@ -68,8 +68,7 @@ public final class CachedRead<T> {
     }
 
     /** Returns null after 2 s, while the read goes on. If there is a former value, they count from the read's start. */
-    @Nullable
-    T tryRefresh() {
+    public @Nullable T tryRefresh() {
         Long since = value == null ? null : readingSince;
         Duration remaining = MAX_WAIT_FOR_POOL.minusNanos(since == null ? 0 : System.nanoTime() - since);
         return remaining.isNegative() ? null : reads.trySend(true, remaining);

@@ -159,29 +159,33 @@ public final class OwnConnections {
 
     /** Whether a caller's connection can read a table of this qualified name, which may be a copy on another server. */
     public boolean sees(Session caller, String table) {
+        return ask(caller, List.of(destination(), table), () -> canRead(caller, table));
+    }
+
+    private boolean canRead(Session caller, String table) {
         Route route = route();
-        return ask(
-                caller,
-                List.of(route.destination, table),
-                () -> caller.dialect().equals(route.dialect)
-                        && (!route.dialect.isSupported()
-                                || route.dialect.reachesTable(
-                                        caller, table, String.valueOf(route.destination.catalog()))));
+        return caller.dialect().equals(route.dialect)
+                && (!route.dialect.isSupported()
+                        || route.dialect.reachesTable(caller, table, String.valueOf(route.destination.catalog())));
     }
 
     /**
      * Whether a caller's connection reaches the same table as the starter's. One URL may lead to several servers of a
      * cluster, and one server may have several URLs.
-     *
+     * @param requireTable throws an exception if the table is missing, which must not be remembered as a refusal
      * @param ownServer reads {@link Session#server} on a connection of the starter
      */
-    public boolean reaches(Session caller, String table, Supplier<String> ownServer) {
+    public boolean reaches(Session caller, String table, Runnable requireTable, Supplier<String> ownServer) {
         Destination own = destination();
-        return sees(caller, table)
-                && ask(
-                        caller,
-                        own,
-                        () -> own.url().equals(caller.url()) || caller.server().equals(ownServer.get()));
+        return ask(caller, List.of("reaches", own, table), () -> {
+            if (!canRead(caller, table)) {
+                requireTable.run();
+                if (!canRead(caller, table)) {
+                    return false;
+                }
+            }
+            return own.url().equals(caller.url()) || caller.server().equals(ownServer.get());
+        });
     }
 
     /** Asks each question once for each connection of the application. None of them changes its transaction. */

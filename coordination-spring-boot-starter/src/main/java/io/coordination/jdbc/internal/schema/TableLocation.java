@@ -8,7 +8,6 @@ import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Sql;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,10 +76,7 @@ public final class TableLocation {
 
     /** Like {@link #findPrefix}, but throws an exception whose message starts with the given text. */
     public String requirePrefix(Session caller, String errorStart) {
-        // The second look reports a missing table
-        return findPrefix(caller)
-                .or(() -> prefixIfReached(caller, connections.refreshForCaller(place)))
-                .orElseThrow(() -> new IllegalStateException(errorStart + describeUnreached()));
+        return findPrefix(caller).orElseThrow(() -> new IllegalStateException(errorStart + describeUnreached()));
     }
 
     /**
@@ -92,7 +88,9 @@ public final class TableLocation {
         connections.follow(caller);
         Place known = place.getIfKnown();
         boolean isCurrent = known != null && known.destination().equals(own.destination());
-        return prefixIfReached(caller, isCurrent ? Objects.requireNonNull(known) : connections.refreshForCaller(place));
+        return prefixIfReached(caller, isCurrent ? place.get() : connections.refreshForCaller(place))
+                // The first attempt may have found the table in another schema
+                .or(() -> prefixIfReached(caller, place.get()));
     }
 
     private Optional<String> prefixIfReached(Session caller, Place known) {
@@ -100,6 +98,7 @@ public final class TableLocation {
                 .filter(prefix -> own.reaches(
                         caller,
                         prefix + table,
+                        place::tryRefresh,
                         () -> connections.refreshForCaller(place).server()));
     }
 

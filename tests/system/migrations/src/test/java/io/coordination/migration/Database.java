@@ -98,7 +98,9 @@ record Database(Server server, String url) {
             jdbc().query(
                             "select table_name, column_name, data_type, character_maximum_length, is_nullable, column_default,"
                                     + " collation_name, ordinal_position from information_schema.columns"
-                                    + " where table_schema = ? and lower(table_name) like 'coordination%'",
+                                    + " where table_schema = ? and lower(table_name) like 'coordination%'"
+                                    // Only the scripts still create this table, which nothing uses
+                                    + " and lower(table_name) <> 'coordination_fence_marker'",
                             row -> {
                                 tables.add(row.getString(1));
                                 List<String> values = new ArrayList<>();
