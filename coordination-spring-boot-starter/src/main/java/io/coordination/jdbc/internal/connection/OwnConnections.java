@@ -172,6 +172,7 @@ public final class OwnConnections {
     /**
      * Whether a caller's connection reaches the same table as the starter's. One URL may lead to several servers of a
      * cluster, and one server may have several URLs.
+     *
      * @param requireTable throws an exception if the table is missing, which must not be remembered as a refusal
      * @param ownServer reads {@link Session#server} on a connection of the starter
      */
