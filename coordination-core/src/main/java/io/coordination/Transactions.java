@@ -38,6 +38,13 @@ public interface Transactions {
     }
 
     /**
+     * {@return whether the calling thread has a transaction, or false if that is unknown}
+     */
+    default boolean isActive() {
+        return false;
+    }
+
+    /**
      * Returns whether a new transaction can begin while the completed one still holds its connection. Called from
      * within a callback. If it returns false, the caller begins the transaction on another thread.
      *

@@ -3,9 +3,12 @@ package io.coordination.connection;
 import io.coordination.ProcessId;
 import io.coordination.time.Alarm;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the latest report for each connection, and this instance's unpublished reports. A pure state machine. */
 final class KnownConnections {
@@ -13,14 +16,12 @@ final class KnownConnections {
     /** The maximum number of connections per instance. */
     static final int MAX_CONNECTIONS = 100;
 
-    /**
-     * The maximum number of tracked instances. Reports from additional instances are dropped until a tracked instance
-     * leaves.
-     */
+    /** The maximum number of tracked instances. Until then, one that has gone is only hidden, because it may return. */
     static final int MAX_OWNERS = 512;
 
     private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
+    private final String self;
     private final Callbacks callbacks;
     private final Map<String, Owner> owners = new TreeMap<>();
 
@@ -37,9 +38,20 @@ final class KnownConnections {
          * {@link KnownConnections#onPublishRefused}.
          */
         void publish(Report report);
+
+        /** Returns the other instances that have not gone, or null if they are unknown. */
+        @Nullable
+        List<String> otherInstances();
     }
 
-    private record Owner(ProcessId process, Map<String, ReceivedReport> connections) {}
+    private record Owner(ProcessId process, Map<String, ReceivedReport> connections) {
+        long lastReceivedAt() {
+            return connections.values().stream()
+                    .mapToLong(ReceivedReport::receivedAt)
+                    .max()
+                    .orElseThrow();
+        }
+    }
 
     /**
      * A report and its time of receipt.
@@ -48,7 +60,8 @@ final class KnownConnections {
      */
     record ReceivedReport(Report report, long receivedAt) {}
 
-    KnownConnections(Callbacks callbacks) {
+    KnownConnections(String self, Callbacks callbacks) {
+        this.self = self;
         this.callbacks = callbacks;
     }
 
@@ -80,7 +93,7 @@ final class KnownConnections {
         Owner owner = owners.get(node);
         if (owner == null || owner.process.incarnation() < report.owner().incarnation()) {
             if (owner == null && owners.size() >= MAX_OWNERS) {
-                return;
+                dropOwner();
             }
             // A restart of the instance discards the connections of its previous process
             owner = new Owner(report.owner(), new TreeMap<>());
@@ -98,13 +111,28 @@ final class KnownConnections {
         }
     }
 
-    /** Keeps only the connections of the given instances. */
-    void retain(List<String> nodes) {
-        owners.keySet().retainAll(nodes);
+    /** Prefers an instance that has gone, and then the one whose latest report is the oldest. */
+    private void dropOwner() {
+        owners.values().stream()
+                .filter(owner -> !owner.process.nodeId().equals(self))
+                .min(Comparator.<Owner, Boolean>comparing(isPresent()::test).thenComparingLong(Owner::lastReceivedAt))
+                .ifPresent(owner -> owners.remove(owner.process.nodeId()));
     }
 
+    /** Without a list of instances, only closing all its connections shows that an instance has gone. */
+    private Predicate<Owner> isPresent() {
+        List<String> others = callbacks.otherInstances();
+        return owner -> owner.process.nodeId().equals(self)
+                || (others != null
+                        ? others.contains(owner.process.nodeId())
+                        : owner.connections.values().stream()
+                                .anyMatch(each -> each.report.state() != ConnectionState.CLOSED));
+    }
+
+    /** Returns the reports of the instances that have not gone. */
     List<ReceivedReport> getReports() {
         return owners.values().stream()
+                .filter(isPresent())
                 .flatMap(owner -> owner.connections.values().stream())
                 .toList();
     }

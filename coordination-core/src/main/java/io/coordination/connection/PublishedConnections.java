@@ -21,7 +21,6 @@ import io.coordination.state.StateManagers;
 import io.coordination.time.Alarm;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     // Accessed only while holding the stepper's lock
     private final Map<String, AtomicStateManager<ConnectionState, ?>> localConnections = new TreeMap<>();
-    private final KnownConnections knownConnections = new KnownConnections(new Effects());
+    private final KnownConnections knownConnections;
     private boolean isStarted;
     private boolean isClosed;
 
@@ -66,6 +65,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         managers = builder.managers;
         channel = builder.channel;
         workers = builder.workers;
+        knownConnections = new KnownConnections(self.nodeId(), new Effects());
         stepper = new Stepper(
                 builder.time, builder.scheduler, now -> isStarted ? knownConnections.tick(now) : Alarm.NEVER);
     }
@@ -97,6 +97,11 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     }
 
     private final class Effects implements KnownConnections.Callbacks {
+
+        @Override
+        public @Nullable List<String> otherInstances() {
+            return channel == null ? null : members().stream().map(Member::node).toList();
+        }
 
         @Override
         public void received(ReceivedReport receivedReport) {
@@ -197,18 +202,10 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     @Override
     public List<ConnectionStatus> connections() {
-        List<String> nodes = new ArrayList<>(List.of(self.nodeId()));
-        members().forEach(member -> nodes.add(member.node()));
-        return stepper.take(now -> {
-            if (channel != null) {
-                // Instances that have left permanently are no longer members
-                knownConnections.retain(nodes);
-            }
-            return knownConnections.getReports().stream()
-                    .map(received -> status(received, now))
-                    .sorted(Comparator.comparing(status -> !status.owner().equals(self)))
-                    .toList();
-        });
+        return stepper.take(now -> knownConnections.getReports().stream()
+                .map(received -> status(received, now))
+                .sorted(Comparator.comparing(status -> !status.owner().equals(self)))
+                .toList());
     }
 
     private ConnectionStatus status(ReceivedReport received, long now) {

@@ -25,6 +25,7 @@ final class DefinitionValidator {
     static <S, E> List<String> problems(
             @Nullable S initial,
             Set<S> endStates,
+            Set<S> legacyStates,
             Map<S, List<Transition<S, E>>> declared,
             Map<S, List<Transition<S, E>>> allTransitions) {
         List<String> problems = new ArrayList<>();
@@ -38,7 +39,8 @@ final class DefinitionValidator {
                                 + " is an end state, but has outgoing transitions. Remove them, or do not declare it as an end state.");
             }
         });
-        Set<S> reachableStates = initial == null ? allTransitions.keySet() : reachableStates(initial, allTransitions);
+        Set<S> reachableStates =
+                initial == null ? allTransitions.keySet() : reachableStates(initial, legacyStates, allTransitions);
         allTransitions.forEach((state, transitions) -> {
             if (hasNoExit(transitions) && !endStates.isEmpty() && !endStates.contains(state)) {
                 problems.add(state + " has no outgoing transition, and is not one of the end states " + endStates
@@ -48,8 +50,10 @@ final class DefinitionValidator {
         });
         allTransitions.keySet().stream()
                 .filter(state -> !reachableStates.contains(state))
-                .forEach(state -> problems.add(
-                        state + " is never reached from " + initial + ". Add a transition, or remove it."));
+                .forEach(
+                        state -> problems.add(
+                                state + " is never reached from " + initial
+                                        + ". Add a transition, or remove it. If stored entities may still be in it, declare it with legacyStates."));
         return problems;
     }
 
@@ -101,8 +105,10 @@ final class DefinitionValidator {
         }
     }
 
-    private static <S, E> Set<S> reachableStates(S from, Map<S, List<Transition<S, E>>> allTransitions) {
-        Set<S> reachableStates = new HashSet<>(Set.of(from));
+    private static <S, E> Set<S> reachableStates(
+            S initial, Set<S> legacyStates, Map<S, List<Transition<S, E>>> allTransitions) {
+        Set<S> reachableStates = new HashSet<>(legacyStates);
+        reachableStates.add(initial);
         Deque<S> frontier = new ArrayDeque<>(reachableStates);
         while (!frontier.isEmpty()) {
             for (Transition<S, E> transition : allTransitions.getOrDefault(frontier.remove(), List.of())) {

@@ -3,6 +3,9 @@ package io.coordination.state;
 import io.coordination.ContextPropagator;
 import io.coordination.Transactions;
 import io.coordination.runtime.Observers;
+import io.coordination.state.internal.SharedEntity;
+import io.coordination.state.internal.Turn;
+import io.coordination.state.internal.TurnQueue;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.coordination.work.internal.CallerContext;
@@ -11,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The clocks, executors, limits and observers shared by the state machines of one {@link StateManagers}. */
 record MachineSettings(
@@ -27,6 +31,20 @@ record MachineSettings(
 
     interface Task {
         void run() throws InterruptedException;
+    }
+
+    @Nullable
+    Turn takeTurn(TurnQueue queue) throws InterruptedException {
+        return queue.take(maximumWaiting, waitAtMost, transactions);
+    }
+
+    SharedEntity.Id entityId(StateDefinition<?, ?> definition, String key) {
+        try {
+            return new SharedEntity.Id(
+                    definition.name(), key, workContext.saveCaller().tenant());
+        } catch (RuntimeException hasNoContext) {
+            return new SharedEntity.Id(definition.name(), key, null);
+        }
     }
 
     /** Runs the work on another thread, in the context of the calling one. */

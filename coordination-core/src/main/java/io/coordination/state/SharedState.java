@@ -4,9 +4,11 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
-import io.coordination.runtime.SecureNonces;
 import io.coordination.state.StoredState.Pending;
 import io.coordination.state.Transition.Recovery;
+import io.coordination.state.internal.KnownState;
+import io.coordination.state.internal.SharedEntity;
+import io.coordination.state.internal.Stamps;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -17,7 +19,7 @@ import org.slf4j.Logger;
 
 /**
  * The state of one entity in a store that other instances also modify. Each write specifies the stamp (a value unique
- * to each write) of the state that it replaces. Used only while holding the state machine's lock.
+ * to each write) of the state that it replaces. Used by one request at a time.
  */
 final class SharedState<S, E> {
 
@@ -33,8 +35,6 @@ final class SharedState<S, E> {
 
     /** Appended to the definition name to form the name of the {@link #marker} row. */
     private static final String MARKER_SUFFIX = ", begun";
-
-    private static final SecureNonces NONCES = new SecureNonces();
 
     /** Tests whether another instance's differing definition still has to be logged. */
     private final Predicate<String> shouldReport;
@@ -55,7 +55,8 @@ final class SharedState<S, E> {
      */
     private final @Nullable SharedState<S, E> marker;
 
-    private StoredState lastKnownState;
+    final SharedEntity entity;
+    final KnownState known;
 
     /** The exception that the store threw in the caller's transaction. */
     private @Nullable RuntimeException failure;
@@ -63,10 +64,10 @@ final class SharedState<S, E> {
     SharedState(
             Predicate<String> shouldReport,
             SharedWatchers watchers,
+            SharedEntity.Registry entities,
+            SharedEntity.Id id,
             SharedStateStore store,
             StateDefinition<S, E> definition,
-            String machine,
-            String key,
             @Nullable Lease lease,
             @Nullable StateTimeouts<S, E> timeouts) {
         this.shouldReport = shouldReport;
@@ -74,21 +75,22 @@ final class SharedState<S, E> {
         this.watchers = watchers;
         this.definition = definition;
         this.names = definition.stateNames();
-        this.machine = machine;
-        this.key = Objects.requireNonNull(key, "key");
+        this.machine = id.definition();
+        this.key = Objects.requireNonNull(id.key(), "key");
         this.lease = lease;
         this.timeouts = timeouts;
-        this.lastKnownState = initialStoredState();
+        this.entity = entities.get(id);
+        this.known = new KnownState(entity, store, initialStoredState(0, NO_STAMP));
         SharedStateStore nonTransactionalStore = store.outsideOfTransactions();
         this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
                 ? null
                 : new SharedState<>(
                         shouldReport,
                         watchers,
+                        entities,
+                        new SharedEntity.Id(machine + MARKER_SUFFIX, key, id.tenant()),
                         nonTransactionalStore,
                         definition,
-                        machine + MARKER_SUFFIX,
-                        key,
                         lease,
                         null);
     }
@@ -105,10 +107,7 @@ final class SharedState<S, E> {
         return store.isInTransaction();
     }
 
-    /**
-     * Reports whether the latest write was committed, either when the caller's transaction ends or immediately if there
-     * is none.
-     */
+    /** Reports whether the latest write was committed, after the caller's transaction or at once if there is none. */
     void afterTransaction(Consumer<Boolean> callback) {
         store.afterTransaction(callback);
     }
@@ -127,34 +126,63 @@ final class SharedState<S, E> {
     /** Reads the state, and undoes the actions of any instance that died before changing it. */
     VersionedState<S> load() {
         failure = null;
-        try {
-            lastKnownState = read();
-            Pending pending = lastKnownState.pending();
+        return call("read", () -> {
+            known.onRead(read());
+            Pending pending = known.get().pending();
             if (pending != null && pending.isExpired()) {
                 recover(pending);
             }
             if (marker != null) {
-                marker.lastKnownState = marker.read();
+                marker.known.onRead(marker.read());
                 recoverMarker(marker);
             }
+            if (failure != null) {
+                throw failure;
+            }
+            return new VersionedState<>(state(), known.get().version());
+        });
+    }
+
+    /** In the caller's transaction, throws the store's own exception, and keeps it for {@link #rethrowFailure}. */
+    private <T> T call(String verb, Callable<T> work) {
+        try {
+            return work.call();
         } catch (SharedStateException e) {
             throw e;
         } catch (Exception e) {
-            if (!captureIfInTransaction(e)) {
-                throw new SharedStateException(
-                        "The state of " + name() + " cannot be read: " + LogText.of(String.valueOf(e.getMessage())), e);
-            }
+            throw captureIfInTransaction(e)
+                    ? Objects.requireNonNull(failure)
+                    : new SharedStateException(
+                            "The state of " + name() + " cannot be " + verb + ": "
+                                    + LogText.of(String.valueOf(e.getMessage())),
+                            e);
         }
-        if (failure != null) {
-            throw failure;
+    }
+
+    /** Returns the state after the changes through all handles of this instance. */
+    VersionedState<S> catchUp() {
+        failure = null;
+        StoredState latest = known.catchUp(this::load) && entity.writer == null ? entity.latestWrite : null;
+        if (latest != null
+                && latest.pending() == null
+                && latest.version() > known.get().version()
+                && isInTransaction()) {
+            // The transaction's snapshot is too old. On MariaDB and MySQL, it sees the row again once it has written it
+            call("read", () -> store.replace(machine, key, latest.stamp(), latest));
+            load();
         }
-        return new VersionedState<>(state(), lastKnownState.version());
+        return new VersionedState<>(state(), known.get().version());
+    }
+
+    /** Returns a value that changes with each write. */
+    String stamps() {
+        return known.get().stamp() + (marker == null ? "" : marker.stamps());
     }
 
     private StoredState read() throws Exception {
         StoredState stored = store.load(machine, key);
         if (stored == null) {
-            return initialStoredState();
+            return initialStoredState(0, NO_STAMP);
         }
         if (!stored.definition().equals(definition.digest()) && shouldReport.test(stored.definition())) {
             log.warn(
@@ -166,19 +194,20 @@ final class SharedState<S, E> {
         return stored;
     }
 
-    private StoredState initialStoredState() {
+    private StoredState initialStoredState(long version, String stamp) {
         S initial = definition.initial();
         return new StoredState(
-                names.label(initial), 0, 0, names.id(NO_STAMP, initial), NO_STAMP, definition.digest(), null);
+                names.label(initial), version, 0, names.id(NO_STAMP, initial), stamp, definition.digest(), null);
     }
 
     private S state() {
-        S state = names.find(lastKnownState.state(), lastKnownState.transition());
+        S state = names.find(known.get().state(), known.get().transition());
         if (state == null) {
-            throw new SharedStateException("The state of " + name() + " is " + LogText.of(lastKnownState.state())
-                    + ", and its definition has " + definition.states()
-                    + ". Give all instances the same definition, and keep an obsolete state in it until no"
-                    + " entity is in that state.");
+            throw new SharedStateException(
+                    "The state of " + name() + " is " + LogText.of(known.get().state())
+                            + ", and its definition has " + definition.states()
+                            + ". Give all instances the same definition, and declare an obsolete state with legacyStates"
+                            + " until no entity is in that state.");
         }
         return state;
     }
@@ -187,7 +216,7 @@ final class SharedState<S, E> {
 
     /** Records that the actions of a transition are about to begin, if the transition has a recovery. */
     WriteOutcome begin(Transition<S, E> transition) {
-        long version = lastKnownState.version();
+        long version = known.get().version();
         try {
             if (pending() != null) {
                 load();
@@ -195,15 +224,12 @@ final class SharedState<S, E> {
         } catch (RuntimeException unavailable) {
             return new WriteOutcome(TransitionStatus.REJECTED, unavailable);
         }
-        if (lastKnownState.version() != version) {
+        if (known.get().version() != version || known.isRemoved) {
             return WriteOutcome.CONFLICT;
         }
         Pending pending = pending();
         if (pending != null) {
-            return new WriteOutcome(
-                    TransitionStatus.CONFLICT,
-                    new SharedStateException("Another instance is about to change " + name() + " to "
-                            + LogText.of(pending.to()) + ", and has " + pending.left() + " left."));
+            return new WriteOutcome(TransitionStatus.CONFLICT, aboutToChange(pending));
         }
         Recovery<S, E> recovery = transition.recovery();
         if (recovery == null) {
@@ -219,11 +245,16 @@ final class SharedState<S, E> {
                 : beginOutcome;
     }
 
+    private SharedStateException aboutToChange(Pending pending) {
+        return new SharedStateException("Another instance is about to change " + name() + " to "
+                + LogText.of(pending.to()) + ", and has " + pending.left() + " left. Try again later.");
+    }
+
     private WriteOutcome beginWithMarker(SharedState<S, E> markerRow, StoredState next) {
         WriteOutcome beginOutcome = markerRow.write(next);
         if (beginOutcome.isWritten()) {
             store.afterTransaction(committed -> {
-                Pending pending = markerRow.lastKnownState.pending();
+                Pending pending = markerRow.known.get().pending();
                 if (!committed && pending != null) {
                     // Expire the marker immediately, so that the next request undoes the actions.
                     markerRow.rewrite(new Pending(pending.to(), Duration.ZERO));
@@ -238,11 +269,11 @@ final class SharedState<S, E> {
      * the state changes.
      */
     private @Nullable Pending pending() {
-        return lastKnownState.pending() == null
+        return known.get().pending() == null
                         && marker != null
-                        && marker.lastKnownState.version() >= lastKnownState.version()
-                ? marker.lastKnownState.pending()
-                : lastKnownState.pending();
+                        && marker.known.get().version() >= known.get().version()
+                ? marker.known.get().pending()
+                : known.get().pending();
     }
 
     WriteOutcome commit(Transition<S, E> transition) {
@@ -251,19 +282,13 @@ final class SharedState<S, E> {
         }
         String id = names.id(nextNonce(), transition.to());
         return write(new StoredState(
-                names.label(transition.to()),
-                lastKnownState.version() + 1,
-                token(),
-                id,
-                id,
-                definition.digest(),
-                null));
+                names.label(transition.to()), known.get().version() + 1, token(), id, id, definition.digest(), null));
     }
 
     void clearPending() {
-        if (lastKnownState.pending() != null) {
+        if (known.get().pending() != null) {
             rewrite(null);
-        } else if (marker != null && marker.lastKnownState.pending() != null) {
+        } else if (marker != null && marker.known.get().pending() != null) {
             marker.rewrite(null);
         }
     }
@@ -280,32 +305,84 @@ final class SharedState<S, E> {
 
     // ---- timeouts
 
-    StoredState stored() {
-        return lastKnownState;
-    }
-
     /** Stores the present state with this definition, which sets the timers that it lacks. */
     WriteOutcome start() {
-        String stamp = StateNames.idForSameState(nextNonce(), lastKnownState.stamp());
-        String entry =
-                StateTimeouts.hasBegun(lastKnownState) ? lastKnownState.transition() : names.id(nextNonce(), state());
+        String stamp = StateNames.idForSameState(nextNonce(), known.get().stamp());
+        String entry = Stamps.hasBegun(known.get()) ? known.get().transition() : names.id(nextNonce(), state());
         WriteOutcome outcome = write(new StoredState(
-                lastKnownState.state(),
-                lastKnownState.version(),
+                known.get().state(),
+                known.get().version(),
                 token(),
                 entry,
                 stamp,
                 definition.digest(),
-                lastKnownState.pending()));
+                known.get().pending()));
         rethrowFailure();
         return outcome;
     }
 
-    /** Locks the state in the caller's transaction without changing it. Returns false if it has changed since it was read. */
-    boolean lockUnchanged() {
-        WriteOutcome outcome = write(withPending(lastKnownState.pending(), lastKnownState.stamp()));
-        rethrowFailure();
-        return outcome.isWritten();
+    /** Locks the state in the caller's transaction without changing it. Fails if it has changed since it was read. */
+    WriteOutcome lockUnchanged() {
+        return write(withPending(known.get().pending(), known.get().stamp()));
+    }
+
+    // ---- removal
+
+    /** Deletes the state, its marker and its timers. Never deletes a later entity with the same key. */
+    void remove() {
+        load();
+        for (int attempt = 1; !known.isRemoved && !stamps().isEmpty(); attempt++) {
+            Pending pending = pending();
+            if (pending != null) {
+                throw aboutToChange(pending);
+            }
+            if (marker == null ? delete() : deleteWithMarker(marker)) {
+                return;
+            }
+            if (attempt == MAX_ATTEMPTS) {
+                throw new SharedStateException(
+                        name()
+                                + " is not removed, because another transaction has changed it. Try again, in a new transaction.");
+            }
+            load();
+        }
+    }
+
+    /**
+     * A marker that outlived the state would be taken for a crash, but it is needed until its own change commits. In
+     * that transaction, a placeholder in the initial state therefore keeps the version.
+     */
+    private boolean deleteWithMarker(SharedState<S, E> markerRow) {
+        if (!entity.hasUncommittedChange() || markerRow.stamps().isEmpty()) {
+            return markerRow.delete() && delete();
+        }
+        StoredState last = known.get();
+        StoredState placeholder =
+                initialStoredState(last.version() + 1, names.id(Stamps.nextNonce(NO_STAMP), definition.initial()));
+        if (!endEntity(() -> store.replace(machine, key, last.stamp(), placeholder))) {
+            return false;
+        }
+        known.onRead(placeholder);
+        store.afterTransaction(committed -> {
+            if (committed) {
+                markerRow.delete();
+                delete();
+            }
+        });
+        return true;
+    }
+
+    private boolean delete() {
+        String stamp = known.get().stamp();
+        return stamp.isEmpty() || endEntity(() -> store.remove(machine, key, stamp));
+    }
+
+    private boolean endEntity(Callable<Boolean> write) {
+        boolean isWritten = call("removed", timeouts == null ? write : () -> timeouts.remove(key, known.get(), write));
+        if (isWritten) {
+            known.onWritten(null);
+        }
+        return isWritten;
     }
 
     // ---- recovery
@@ -315,7 +392,7 @@ final class SharedState<S, E> {
      */
     private void recover(Pending pending) throws Exception {
         S from = state();
-        S to = names.find(pending.to(), lastKnownState.stamp());
+        S to = names.find(pending.to(), known.get().stamp());
         Transition<S, E> transition = definition.transitionsFrom(from).stream()
                 .filter(candidate ->
                         candidate.recovery() != null && candidate.to().equals(to))
@@ -324,7 +401,7 @@ final class SharedState<S, E> {
         Recovery<S, E> recovery = transition == null ? null : transition.recovery();
         Duration recoveryTimeout = recovery == null ? Duration.ofSeconds(1) : recovery.after();
         if (!write(withPending(new Pending(pending.to(), recoveryTimeout))).isWritten()) {
-            lastKnownState = read();
+            known.onRead(read());
             return;
         }
         log.warn(
@@ -354,13 +431,13 @@ final class SharedState<S, E> {
      */
     private void recoverMarker(SharedState<S, E> markerRow) throws Exception {
         Pending pending = pending();
-        if (lastKnownState.pending() != null || pending == null || !pending.isExpired()) {
+        if (known.get().pending() != null || pending == null || !pending.isExpired()) {
             return;
         }
         if (write(withPending(null)).isWritten()) {
             markerRow.recover(pending);
         } else {
-            lastKnownState = read();
+            known.onRead(read());
         }
     }
 
@@ -368,12 +445,13 @@ final class SharedState<S, E> {
 
     /** Writes the state and determines the outcome, even if the store did not respond. */
     private WriteOutcome write(StoredState next) {
-        Callable<Boolean> replace = () -> store.replace(machine, key, lastKnownState.stamp(), next);
+        Callable<Boolean> replace =
+                () -> store.replace(machine, key, known.get().stamp(), next);
         Exception writeFailure = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                if (timeouts == null ? replace.call() : timeouts.write(key, lastKnownState, next, replace)) {
-                    lastKnownState = next;
+                if (timeouts == null ? replace.call() : timeouts.write(key, known.get(), next, replace)) {
+                    known.onWritten(next);
                     return WriteOutcome.WRITTEN;
                 }
                 return writeFailure == null ? rejectedOutcome(next) : resolveOutcome(next);
@@ -392,12 +470,12 @@ final class SharedState<S, E> {
      * previous stamp.
      */
     private WriteOutcome invalidateUnconfirmedWrite(StoredState unconfirmedState, @Nullable Exception writeFailure) {
-        StoredState current = withPending(lastKnownState.pending());
+        StoredState current = withPending(known.get().pending());
         try {
-            if (!store.replace(machine, key, lastKnownState.stamp(), current)) {
+            if (!store.replace(machine, key, known.get().stamp(), current)) {
                 return resolveOutcome(unconfirmedState);
             }
-            lastKnownState = current;
+            known.onWritten(current);
             return new WriteOutcome(TransitionStatus.REJECTED, writeFailure);
         } catch (Exception ex) {
             return new WriteOutcome(TransitionStatus.UNKNOWN, writeFailure);
@@ -425,7 +503,7 @@ final class SharedState<S, E> {
         StoredState stored = next.token() == 0 && store.isInTransaction() ? null : store.load(machine, key);
         if (stored != null && isResultOf(next, stored)) {
             // The driver has sent the write again after a lost reply
-            lastKnownState = stored;
+            known.onWritten(stored);
             return WriteOutcome.WRITTEN;
         }
         return stored != null && next.token() != 0 && stored.token() > next.token()
@@ -437,10 +515,11 @@ final class SharedState<S, E> {
     private WriteOutcome resolveOutcome(StoredState next) throws Exception {
         StoredState stored = store.load(machine, key);
         if (stored != null && isResultOf(next, stored)) {
-            lastKnownState = stored;
+            known.onWritten(stored);
             return WriteOutcome.WRITTEN;
         }
-        return stored != null && stored.version() > next.version()
+        boolean isRemoved = !Stamps.isSameEntity(known.get().stamp(), stored == null ? NO_STAMP : stored.stamp());
+        return isRemoved || stored != null && stored.version() > next.version()
                 ? new WriteOutcome(
                         TransitionStatus.UNKNOWN,
                         new SharedStateException("Other instances have changed " + name() + " in the meantime."))
@@ -449,21 +528,23 @@ final class SharedState<S, E> {
 
     private boolean isResultOf(StoredState write, StoredState stored) {
         return stored.stamp().equals(write.stamp())
-                || stored.transition().equals(write.transition()) && write.version() > lastKnownState.version();
+                || stored.transition().equals(write.transition())
+                        && write.version() > known.get().version();
     }
 
     private StoredState withPending(@Nullable Pending change) {
-        return withPending(change, StateNames.idForSameState(nextNonce(), lastKnownState.stamp()));
+        return withPending(
+                change, StateNames.idForSameState(nextNonce(), known.get().stamp()));
     }
 
     private StoredState withPending(@Nullable Pending change, String stamp) {
         return new StoredState(
-                lastKnownState.state(),
-                lastKnownState.version(),
+                known.get().state(),
+                known.get().version(),
                 token(),
-                lastKnownState.transition(),
+                known.get().transition(),
                 stamp,
-                lastKnownState.definition(),
+                known.get().definition(),
                 change);
     }
 
@@ -471,7 +552,7 @@ final class SharedState<S, E> {
         return lease == null ? 0 : lease.token().value();
     }
 
-    private static String nextNonce() {
-        return NONCES.get().substring(0, StateNames.RANDOM_CHARACTERS);
+    private String nextNonce() {
+        return Stamps.nextNonce(known.get().stamp());
     }
 }

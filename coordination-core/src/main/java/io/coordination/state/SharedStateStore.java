@@ -27,6 +27,15 @@ public interface SharedStateStore {
     boolean replace(String machine, String key, String expected, StoredState next) throws Exception;
 
     /**
+     * Atomically deletes the state and its token if it has the expected stamp, and returns whether it did. Throws an
+     * exception if the store does not respond. The default implementation does not support removal.
+     */
+    default boolean remove(String machine, String key, String expected) throws Exception {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " cannot remove states. Implement SharedStateStore.remove.");
+    }
+
+    /**
      * Whether the calling thread's writes are part of a transaction that the caller commits or rolls back. A call that
      * fails in such a transaction is not retried, and its exception is thrown to the caller.
      */

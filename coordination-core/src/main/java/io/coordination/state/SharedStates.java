@@ -2,10 +2,14 @@ package io.coordination.state;
 
 import io.coordination.Internal;
 import io.coordination.lock.Lease;
+import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.internal.Mutex;
 import io.coordination.runtime.internal.WarningLimit;
+import io.coordination.state.internal.SharedEntity;
+import io.coordination.state.internal.Stamps;
 import io.coordination.state.internal.StateTimeout;
 import io.coordination.state.internal.StateTimers;
+import io.coordination.state.internal.Turn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * {@link TransitionStatus#CONFLICT}. A request with no actions, or only repeatable actions, is retried from the new
  * state.
  *
- * <p>{@link AtomicStateManager#state()} is the state after this handle's latest request. Other instances are not
+ * <p>{@link AtomicStateManager#state()} is the state after this handle's latest request. All handles of an entity on this instance take turns, and defer the requests of actions and listeners. Other instances are not
  * notified of a change; send them a message if they need to know.
  *
  * <p>If the store fails in the caller's transaction, its exception is thrown and the actions are undone. Roll back and
@@ -42,6 +46,7 @@ public final class SharedStates {
     private final StateTimers.Factory timers;
     private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
     private final SharedWatchers watchers = new SharedWatchers();
+    private final SharedEntity.Registry entities = new SharedEntity.Registry();
     private final Mutex registrationLock = new Mutex();
 
     /** The definitions of other instances that have already been reported. */
@@ -95,8 +100,8 @@ public final class SharedStates {
         SharedState<S, E> shared = createState(definition, key, null);
         for (int attempt = 1; ; attempt++) {
             StateMachine<S, E> machine = load(definition, shared);
-            boolean isStarted = StateTimeouts.hasBegun(shared.stored())
-                    && shared.stored().definition().equals(definition.digest());
+            boolean isStarted = Stamps.hasBegun(shared.known.get())
+                    && shared.known.get().definition().equals(definition.digest());
             WriteOutcome outcome =
                     isStarted || definition.timeoutsIn(machine.state()).isEmpty()
                             ? WriteOutcome.WRITTEN
@@ -115,12 +120,55 @@ public final class SharedStates {
         }
     }
 
+    /**
+     * Deletes the stored state of an entity and its timeouts, in the caller's transaction if the store takes part in it.
+     * Does nothing if no state is stored. A handle that knew the entity gets {@link TransitionStatus#CONFLICT} for its
+     * next transition, and the key then stands for a new entity. A call from an action or a listener of the entity is deferred.
+     *
+     * @throws SharedStateException if the store does not respond, the wait for the turn ends, or another instance has
+     *     begun a transition that has a {@linkplain TransitionBuilder#recover recovery}
+     */
+    public <S, E> void remove(StateDefinition<S, E> definition, String key) {
+        SharedState<S, E> shared = createState(definition, key, null);
+        Turn running = shared.entity.findRunning();
+        if (running != null) {
+            String name = shared.name();
+            running.defer(new Turn.Deferred(
+                    name,
+                    "its removal",
+                    () -> remove(shared, running),
+                    cycle -> StateLog.dropped(name, "its removal", cycle)));
+            return;
+        }
+        try (Turn turn = takeTurn(shared)) {
+            remove(shared, turn);
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+            throw new SharedStateException(
+                    shared.name() + " is not removed, because the thread was interrupted.", interrupted);
+        }
+    }
+
+    private static void remove(SharedState<?, ?> shared, Turn turn) {
+        shared.remove();
+        turn.keep(shared::afterTransaction, () -> {});
+    }
+
+    private Turn takeTurn(SharedState<?, ?> shared) throws InterruptedException {
+        Turn turn = managers.settings.takeTurn(shared.entity);
+        if (turn == null) {
+            throw new SharedStateException(shared.name()
+                    + " is busy: too many requests were waiting, or the wait timed out. Try again later.");
+        }
+        return turn;
+    }
+
     private <S, E> AtomicStateManager<S, E> createMachine(
             StateDefinition<S, E> definition, String key, @Nullable Lease lease) {
         SharedState<S, E> shared = createState(definition, key, lease);
         StateMachine<S, E> machine = load(definition, shared);
         if (definition.hasTimeouts()
-                && !StateTimeouts.hasBegun(shared.stored())
+                && !Stamps.hasBegun(shared.known.get())
                 && !definition.timeoutsIn(machine.state()).isEmpty()) {
             throw new SharedStateException(
                     shared.name()
@@ -135,8 +183,9 @@ public final class SharedStates {
             throw new InvalidDefinitionException(definition.name(), problems);
         }
         registerTimeouts(definition);
+        SharedEntity.Id id = managers.settings.entityId(definition, key);
         return new SharedState<>(
-                warnings::once, watchers, store, definition, definition.name(), key, lease, timeoutsOf(definition));
+                warnings::once, watchers, entities, id, store, definition, lease, timeoutsOf(definition));
     }
 
     private <S, E> StateMachine<S, E> load(StateDefinition<S, E> definition, SharedState<S, E> shared) {
@@ -177,23 +226,30 @@ public final class SharedStates {
     private <S, E> void onTimeout(StateDefinition<S, E> definition, StateTimeout timeout) throws InterruptedException {
         StateTimeouts<S, E> timeouts = Objects.requireNonNull(timeoutsOf(definition));
         SharedState<S, E> shared = createState(definition, timeout.key(), null);
-        StateMachine<S, E> machine = load(definition, shared);
-        if (machine.version() > timeout.version()) {
-            return;
-        }
-        for (Duration duration : timeouts.dueDurations(timeout, shared.stored())) {
-            TransitionResult<S> result = machine.timeOut(duration);
-            if (result.status() != TransitionStatus.GUARD_REJECTED
-                    && result.orThrow().status() == TransitionStatus.COMMITTED) {
+        try (Turn turn = takeTurn(shared)) {
+            StateMachine<S, E> machine = load(definition, shared);
+            StoredState stay = shared.known.get();
+            if (timeouts.isObsolete(timeout, stay, shared.entity.id.tenant())) {
                 return;
             }
+            boolean isLocked = false;
+            for (Duration duration : timeouts.dueDurations(timeout, stay)) {
+                TransitionResult<S> result = machine.timeOut(duration, turn);
+                if (result.status() != TransitionStatus.GUARD_REJECTED) {
+                    isLocked = result.orThrow().isDone();
+                    StoredState latest = shared.entity.latestWrite;
+                    if (latest == null || !latest.transition().equals(stay.transition())) {
+                        return;
+                    }
+                }
+            }
+            // Further timers must not be set if the state was left meanwhile
+            if (!isLocked && !shared.lockUnchanged().isWritten()) {
+                shared.rethrowFailure();
+                throw new SharedStateException(
+                        shared.name() + " has changed during its timeout, which is rolled back.");
+            }
+            timeouts.onStayed(timeout, stay);
         }
-        // An internal transition writes no state, but its actions must not be committed if the state was left meanwhile
-        if (!shared.lockUnchanged()) {
-            throw new SharedStateException(
-                    shared.name() + " has changed during its timeout, which is rolled back. If an action of the timeout"
-                            + " changes the state, declare a transition with a guard instead.");
-        }
-        timeouts.onStayed(timeout, shared.stored());
     }
 }

@@ -2,6 +2,7 @@ package io.coordination.state;
 
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
+import io.coordination.state.internal.SharedEntity;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** The listeners of shared states, by entity, so that they see the changes through each handle of this instance. Thread-safe. */
@@ -19,14 +19,11 @@ final class SharedWatchers {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.state");
 
-    /** @param tenant null if the application has no tenants */
-    record Entity(String definition, String key, @Nullable String tenant) {}
-
     /** @param handle identifies the handle, which notifies its own listeners */
-    private record Watcher(long id, Entity entity, Object handle, BiConsumer<Object, Object> listener) {}
+    private record Watcher(long id, SharedEntity.Id entity, Object handle, BiConsumer<Object, Object> listener) {}
 
     // Guarded by this object
-    private final Map<Entity, Set<Watcher>> byEntity = new HashMap<>();
+    private final Map<SharedEntity.Id, Set<Watcher>> byEntity = new HashMap<>();
     private final Set<Watcher> oldestFirst = new LinkedHashSet<>();
     private long lastId;
 
@@ -34,7 +31,7 @@ final class SharedWatchers {
 
     /** Returns an action that removes the listener. Beyond the limit, the oldest one is removed. */
     @SuppressWarnings("unchecked") // both states belong to the definition
-    <S> Runnable add(Entity entity, Object handle, Collection<S> states, StateListener<S> listener) {
+    <S> Runnable add(SharedEntity.Id entity, Object handle, Collection<S> states, StateListener<S> listener) {
         synchronized (this) {
             Watcher watcher = new Watcher(++lastId, entity, handle, (from, to) -> {
                 // Another definition may have the same name
@@ -67,13 +64,7 @@ final class SharedWatchers {
         }
     }
 
-    boolean isEmpty() {
-        synchronized (this) {
-            return byEntity.isEmpty();
-        }
-    }
-
-    <S> List<StateListener<S>> ofOtherHandles(Entity entity, Object handle) {
+    <S> List<StateListener<S>> ofOtherHandles(SharedEntity.Id entity, Object handle) {
         synchronized (this) {
             return byEntity.getOrDefault(entity, Set.of()).stream()
                     .filter(watcher -> watcher.handle != handle)

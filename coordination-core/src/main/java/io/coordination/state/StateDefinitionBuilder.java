@@ -19,6 +19,7 @@ public final class StateDefinitionBuilder<S, E> {
     private final String name;
     private @Nullable S initial;
     private final Set<S> ends = new LinkedHashSet<>();
+    private final Set<S> legacyStates = new LinkedHashSet<>();
     private final Map<S, List<Transition<S, E>>> declared = new LinkedHashMap<>();
     private final List<AnySourceTransition<S, E>> fromAny = new ArrayList<>();
     private boolean ignoresRepeatedStates;
@@ -42,6 +43,14 @@ public final class StateDefinitionBuilder<S, E> {
     @SuppressWarnings("varargs") // the array is only read
     public final StateDefinitionBuilder<S, E> ends(S... states) {
         ends.addAll(Arrays.asList(states));
+        return this;
+    }
+
+    /** Declares states that stored entities may still be in, although no transition has to lead to them. */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // the array is only read
+    public final StateDefinitionBuilder<S, E> legacyStates(S... states) {
+        legacyStates.addAll(List.of(states));
         return this;
     }
 
@@ -102,7 +111,8 @@ public final class StateDefinitionBuilder<S, E> {
     public StateDefinition<S, E> build() {
         S initialState = initial;
         Map<S, List<Transition<S, E>>> allTransitions = allTransitions(initialState);
-        List<String> problems = DefinitionValidator.problems(initialState, ends, declared, allTransitions);
+        List<String> problems =
+                DefinitionValidator.problems(initialState, ends, legacyStates, declared, allTransitions);
         if (initialState == null || !problems.isEmpty()) {
             throw new InvalidDefinitionException(name, problems);
         }
@@ -135,7 +145,7 @@ public final class StateDefinitionBuilder<S, E> {
                         declared.values().stream().flatMap(List::stream),
                         fromAny.stream().map(AnySourceTransition::transition))
                 .map(Transition::to);
-        Stream.concat(targets, ends.stream())
+        Stream.concat(targets, Stream.concat(ends.stream(), legacyStates.stream()))
                 .forEach(state -> allTransitions.computeIfAbsent(state, key -> new ArrayList<>()));
         allTransitions.forEach((state, transitions) -> fromAny.stream()
                 .filter(candidate -> !ends.contains(state) && !candidate.except.contains(state))

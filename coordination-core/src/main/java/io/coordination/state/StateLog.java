@@ -1,6 +1,7 @@
 package io.coordination.state;
 
 import io.coordination.runtime.SanitizingLogger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Logs each request at DEBUG, and problems that need attention at a higher level. */
@@ -23,6 +24,29 @@ final class StateLog implements StateObserver {
                 transition.version(),
                 transition.took(),
                 transition.cause() == null ? "" : ", caused by " + transition.cause());
+    }
+
+    /** Logs the result of a deferred request that has no receiver. */
+    static void deferredEnded(String name, Object request, TransitionResult<?> result) {
+        if (!result.isDone() && result.status() != TransitionStatus.UNCHANGED) {
+            log.warn(
+                    "{}: an action or a listener has requested {}, which ended with {}. Earlier transitions and the caller's transaction are not rolled back. To handle such a result, make the request with fireAsync or transitionToAsync.",
+                    name,
+                    request,
+                    result.status(),
+                    new TransitionFailedException(result));
+        }
+    }
+
+    static void dropped(String name, Object request, @Nullable Throwable cycle) {
+        if (cycle == null) {
+            log.info(
+                    "{}: the deferred request for {} is dropped, because a transition before it has failed.",
+                    name,
+                    request);
+        } else {
+            log.warn("{}: the deferred request for {} is dropped.", name, request, cycle);
+        }
     }
 
     @Override

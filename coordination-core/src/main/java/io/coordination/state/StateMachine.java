@@ -1,29 +1,30 @@
 package io.coordination.state;
 
+import io.coordination.runtime.InterruptibleThread;
+import io.coordination.state.internal.SharedEntity;
+import io.coordination.state.internal.Turn;
+import io.coordination.state.internal.TurnQueue;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of one entity. Only the thread that holds the machine's lock evaluates guards, runs actions and changes the
- * state.
- */
+/** A handle of one entity. A thread evaluates guards, runs actions and changes the state only in its turn. */
 final class StateMachine<S, E> implements AtomicStateManager<S, E> {
-
-    /** The maximum number of transitions that may follow from one request. More are treated as a cycle. */
-    private static final int MAX_CHAINED_TRANSITIONS = 100;
 
     /** The maximum number of attempts at a request when other instances keep changing the shared state. */
     private static final int MAX_ATTEMPTS = 4;
+
+    private static final Set<TransitionStatus> REFUSALS =
+            Set.of(TransitionStatus.NOT_PERMITTED, TransitionStatus.GUARD_REJECTED, TransitionStatus.UNCHANGED);
 
     private final String name;
     private final StateDefinition<S, E> definition;
@@ -32,29 +33,18 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     /** Null if no other instance changes the state. */
     private final @Nullable SharedState<S, E> shared;
 
-    /** A fair lock, so that requests are served in arrival order. */
-    private final ReentrantLock lock = new ReentrantLock(true);
+    private final TurnQueue turns;
 
-    private final AtomicInteger waiting = new AtomicInteger();
+    /** Guards the fields of this handle, because a caller of a shared state may stop waiting for its turn. */
+    private final ReentrantLock lock = new ReentrantLock();
+
     private volatile VersionedState<S> current;
-    private volatile List<StateListener<S>> listeners = List.of();
+    private final List<StateListener<S>> listeners = new CopyOnWriteArrayList<>();
 
-    /** Created lazily, because there may be a very large number of machines. */
-    private volatile @Nullable History<S> history;
-
-    /**
-     * Requests made by actions and listeners, which run after the current request. Guarded by the lock, as are the next
-     * two fields.
-     */
-    private @Nullable Deque<TransitionRequest<S, E>> deferred;
+    /** The most recent requests. Guarded by itself. */
+    private final Deque<TransitionRecord<S>> history = new ArrayDeque<>(1);
 
     private long requestCount;
-
-    /** True while guards are being evaluated, because guards must not request transitions. */
-    private boolean isEvaluatingGuards;
-
-    /** Whether a transaction that changed the state was rolled back, so that the store has a different state. */
-    private volatile boolean isStale;
 
     StateMachine(
             String name,
@@ -67,6 +57,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         this.settings = settings;
         this.current = current;
         this.shared = shared;
+        this.turns = shared == null ? new TurnQueue() : shared.entity;
     }
 
     @Override
@@ -91,14 +82,13 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public int waiting() {
-        return waiting.get();
+        return turns.waiting();
     }
 
     @Override
     public boolean canFire(E event) {
-        TransitionRequest<S, E> request = new TransitionRequest<>(event, null, null);
         try {
-            return chooseTransition(request, state()) != null;
+            return chooseTransition(new TransitionRequest<>(event, null, null), state()) != null;
         } catch (Exception | Error failure) {
             return false;
         }
@@ -106,8 +96,9 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public List<TransitionRecord<S>> history() {
-        History<S> entries = history;
-        return entries == null ? List.of() : entries.read();
+        synchronized (history) {
+            return List.copyOf(history);
+        }
     }
 
     @Override
@@ -115,24 +106,15 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         // The lock identifies this handle without keeping it in memory
         Runnable unshare =
                 shared == null ? () -> {} : shared.watchers.add(entity(), lock, definition.states(), listener);
-        updateListeners(list -> list.add(listener));
+        listeners.add(listener);
         return () -> {
             unshare.run();
-            updateListeners(list -> list.remove(listener));
+            listeners.remove(listener);
         };
     }
 
-    private SharedWatchers.Entity entity() {
-        return new SharedWatchers.Entity(
-                definition.name(), key(), settings.workContext().saveCaller().tenant());
-    }
-
-    private void updateListeners(Consumer<List<StateListener<S>>> change) {
-        synchronized (this) {
-            List<StateListener<S>> changed = new ArrayList<>(listeners);
-            change.accept(changed);
-            listeners = List.copyOf(changed);
-        }
+    private SharedEntity.Id entity() {
+        return settings.entityId(definition, key());
     }
 
     @Override
@@ -164,127 +146,120 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     /** Runs the transition of a timeout, only from the present version of the state. */
-    TransitionResult<S> timeOut(Duration after) throws InterruptedException {
-        return run(new TransitionRequest<>(after));
+    TransitionResult<S> timeOut(Duration after, Turn turn) {
+        return run(new TransitionRequest<>(after), turn);
     }
 
     private CompletableFuture<TransitionResult<S>> runAsync(@Nullable E event, @Nullable S state) {
         CompletableFuture<TransitionResult<S>> result = new CompletableFuture<>();
         TransitionRequest<S, E> request = new TransitionRequest<>(event, state, result);
-        if (lock.isHeldByCurrentThread()) {
-            defer(request);
-        } else {
+        if (!tryDefer(request)) {
             settings.runOnWorker(() -> result.complete(run(request)), result::completeExceptionally);
         }
         return result;
     }
 
     private TransitionResult<S> run(TransitionRequest<S, E> request) throws InterruptedException {
-        if (lock.isHeldByCurrentThread()) {
-            defer(request);
+        if (tryDefer(request)) {
             return result(TransitionStatus.DEFERRED, null, null);
         }
-        if (!acquireLock()) {
+        try (Turn turn = settings.takeTurn(turns)) {
+            return turn == null ? result(TransitionStatus.REJECTED, null, null) : run(request, turn);
+        }
+    }
+
+    private TransitionResult<S> run(TransitionRequest<S, E> request, Turn turn) {
+        if (settings.closed().get()) {
             return result(TransitionStatus.REJECTED, null, null);
         }
+        TransitionResult<S> result = turn.call(() -> lockAndExecute(request, turn));
+        // The deferred requests may have used other handles
+        StoredState latest = turn.runDeferred() && shared != null ? shared.entity.latestWrite : null;
+        S state = latest == null ? null : definition.stateNames().find(latest.state(), latest.transition());
+        if (latest != null && state != null && latest.version() > current.version()) {
+            current = new VersionedState<>(state, latest.version());
+        }
+        return result;
+    }
+
+    /** Returns false unless the calling thread is inside an action or a listener of the entity. */
+    private boolean tryDefer(TransitionRequest<S, E> request) {
+        Turn turn = turns.findRunning();
+        if (turn != null) {
+            turn.defer(new Turn.Deferred(
+                    name, request, () -> runDeferred(request, turn), cycle -> reject(request, cycle)));
+        }
+        return turn != null;
+    }
+
+    private void runDeferred(TransitionRequest<S, E> request, Turn turn) {
         try {
-            if (settings.closed().get()) {
+            TransitionResult<S> result = lockAndExecute(request, turn);
+            request.complete(result);
+            if (!request.hasReceiver()) {
+                StateLog.deferredEnded(name, request, result);
+            }
+        } catch (RuntimeException failure) {
+            request.fail(failure);
+            throw failure;
+        }
+    }
+
+    private void reject(TransitionRequest<S, E> request, @Nullable Throwable cycle) {
+        request.complete(result(TransitionStatus.REJECTED, null, cycle));
+        if (cycle != null) {
+            settings.observers().tell(observer -> observer.listenerFailed(this, cycle));
+        } else if (!request.hasReceiver()) {
+            StateLog.dropped(name, request, null);
+        }
+    }
+
+    private TransitionResult<S> lockAndExecute(TransitionRequest<S, E> request, Turn turn) {
+        try {
+            if (!lock.tryLock() && !lock.tryLock(settings.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)) {
                 return result(TransitionStatus.REJECTED, null, null);
             }
-            TransitionResult<S> result = execute(request);
-            runDeferred();
-            return result;
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+            return result(TransitionStatus.REJECTED, null, interrupted);
+        }
+        try {
+            return execute(request, turn);
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean acquireLock() throws InterruptedException {
-        // Unlike the untimed tryLock(), the timed variant does not overtake waiting threads.
-        if (lock.tryLock(0, TimeUnit.NANOSECONDS)) {
-            return true;
-        }
-        try {
-            return waiting.incrementAndGet() <= settings.maximumWaiting()
-                    && lock.tryLock(settings.waitAtMost().toNanos(), TimeUnit.NANOSECONDS);
-        } finally {
-            waiting.decrementAndGet();
-        }
-    }
-
-    private void defer(TransitionRequest<S, E> request) {
-        if (isEvaluatingGuards) {
-            throw new IllegalStateException("A guard of " + name + " requested " + request
-                    + ". Guards must not change anything: make the request in an action.");
-        }
-        deferred = deferred == null ? new ArrayDeque<>() : deferred;
-        deferred.add(request);
-    }
-
-    /** Runs the requests made by actions and listeners, ahead of any waiting threads. */
-    private void runDeferred() {
-        for (int chainedCount = 0; deferred != null && !deferred.isEmpty(); chainedCount++) {
-            if (chainedCount == MAX_CHAINED_TRANSITIONS) {
-                breakCycle(deferred);
-                break;
-            }
-            TransitionRequest<S, E> next = deferred.remove();
-            try {
-                next.complete(execute(next));
-            } catch (RuntimeException failure) {
-                next.fail(failure);
-                rejectDeferred(0);
-                throw failure;
-            }
-        }
-        deferred = null;
-    }
-
-    private void breakCycle(Deque<TransitionRequest<S, E>> remaining) {
-        Throwable cycle = new IllegalStateException("In " + name + ", " + MAX_CHAINED_TRANSITIONS
-                + " transitions have followed from one request, each requested by the previous transition."
-                + " The next would be " + remaining.element() + ". This is treated as a cycle and stopped.");
-        // The callback of a rejected request may add another request
-        while (!remaining.isEmpty()) {
-            remaining.remove().complete(result(TransitionStatus.REJECTED, null, cycle));
-            settings.observers().tell(observer -> observer.listenerFailed(this, cycle));
-        }
-    }
-
-    /** Rejects the deferred requests beyond the given count, because the actions that made them are being undone. */
-    private void rejectDeferred(int retainedCount) {
-        while (deferred != null && deferred.size() > retainedCount) {
-            deferred.removeLast().complete(result(TransitionStatus.REJECTED, null, null));
-        }
-    }
-
     // ---- called while holding the lock
 
-    private TransitionResult<S> execute(TransitionRequest<S, E> request) {
-        if (shared != null && isStale) {
-            refresh(shared);
+    private TransitionResult<S> execute(TransitionRequest<S, E> request, Turn turn) {
+        if (shared != null && request.after == null) {
+            current = shared.catchUp();
         }
         settings.observers().tell(observer -> observer.began(this));
         long startedAt = settings.time().micros();
-        int before = deferred == null ? 0 : deferred.size();
         VersionedState<S> from;
         TransitionResult<S> result;
+        String stamps;
         int attempts = 0;
         do {
             from = current;
-            result = tryTransition(from, request);
-        } while (++attempts < MAX_ATTEMPTS && request.after == null && shouldRetry(request, result));
-        if (!result.isDone()) {
-            rejectDeferred(before);
-        }
-        onTransitionEnded(record(request, result, startedAt), from, current);
+            stamps = shared == null ? "" : shared.stamps();
+            result = tryTransition(from, request, turn);
+        } while (++attempts < MAX_ATTEMPTS && request.after == null && shouldRetry(request, result, stamps));
+        onTransitionEnded(record(request, result, startedAt), from, turn);
         return result;
     }
 
     private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long startedAt) {
         TransitionRecord<S> transitionRecord =
                 request.recordOutcome(++requestCount, result, startedAt, settings.time());
-        addToHistory(transitionRecord);
+        synchronized (history) {
+            history.add(transitionRecord);
+            if (history.size() > settings.history()) {
+                history.remove();
+            }
+        }
         settings.observers().tell(observer -> observer.ended(this, transitionRecord));
         for (Throwable failure : result.rollbackFailures()) {
             settings.observers().tell(observer -> observer.notUndone(this, transitionRecord, failure));
@@ -292,25 +267,28 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         return transitionRecord;
     }
 
-    private TransitionResult<S> tryTransition(VersionedState<S> from, TransitionRequest<S, E> request) {
+    private TransitionResult<S> tryTransition(VersionedState<S> from, TransitionRequest<S, E> request, Turn turn) {
+        if (shared != null && shared.known.isRemoved) {
+            shared.known.isRemoved = false;
+            request.isRepeatable = false;
+            return result(
+                    TransitionStatus.CONFLICT, request.target, new SharedStateException(name + " has been removed."));
+        }
         Transition<S, E> chosen;
-        isEvaluatingGuards = true;
+        turn.isEvaluatingGuards = true;
         try {
             chosen = chooseTransition(request, from.state());
         } catch (Exception | Error failure) {
             // A failing guard has no result, so later guards are not evaluated.
             return result(TransitionStatus.GUARD_ERROR, request.target, failure);
         } finally {
-            isEvaluatingGuards = false;
+            turn.isEvaluatingGuards = false;
         }
         if (chosen == null) {
             return createRejectedResult(request, from.state());
         }
-        boolean cannotFail = shared == null && chosen.actions().isEmpty() && !chosen.isInternal();
-        TransitionResult<S> result = cannotFail
-                ? new TransitionResult<>(
-                        TransitionStatus.COMMITTED, from.state(), chosen.to(), from.version() + 1, null, List.of())
-                : new TransitionAttempt<>(this, settings, shared, request, from).run(chosen, key());
+        TransitionResult<S> result =
+                new TransitionAttempt<>(this, settings, shared, request, from).run(chosen, key(), turn);
         if (result.status() == TransitionStatus.COMMITTED) {
             current = new VersionedState<>(chosen.to(), result.version());
         }
@@ -336,44 +314,33 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
      * Notifies listeners of a change as soon as it is known to be committed. Reverts the change if the caller's
      * transaction is rolled back.
      */
-    private void onTransitionEnded(
-            TransitionRecord<S> transitionRecord, VersionedState<S> before, VersionedState<S> latest) {
-        if (shared == null) {
-            notifyListeners(transitionRecord, before, latest);
-            return;
+    private void onTransitionEnded(TransitionRecord<S> transitionRecord, VersionedState<S> before, Turn turn) {
+        VersionedState<S> latest = current;
+        if (transitionRecord.status() == TransitionStatus.COMMITTED) {
+            turn.keep(
+                    shared == null ? callback -> callback.accept(true) : shared::afterTransaction,
+                    () -> notifyListeners(transitionRecord, before.state(), latest.state()));
         }
-        shared.afterTransaction(committed -> {
-            if (committed) {
-                notifyListeners(transitionRecord, before, latest);
-            } else {
-                isStale = true;
-                // If one transaction made several changes, the first change is reverted first
-                current = current.version() > before.version() ? before : current;
-            }
-        });
-        shared.rethrowFailure();
+        if (shared != null) {
+            shared.afterTransaction(committed -> {
+                // One transaction may have made several changes, and rolled some back to a savepoint
+                if (committed ? current.version() < latest.version() : current.version() > before.version()) {
+                    current = committed ? latest : before;
+                }
+            });
+            shared.rethrowFailure();
+        }
     }
 
-    private void notifyListeners(
-            TransitionRecord<S> transitionRecord, VersionedState<S> before, VersionedState<S> latest) {
-        if (transitionRecord.status() != TransitionStatus.COMMITTED) {
-            return;
-        }
+    private void notifyListeners(TransitionRecord<S> transitionRecord, S before, S latest) {
         settings.observers().tell(observer -> observer.changed(this, transitionRecord));
-        notifyEach(listeners, before, latest);
-        if (shared != null && !shared.watchers.isEmpty()) {
-            try {
-                notifyEach(shared.watchers.ofOtherHandles(entity(), lock), before, latest);
-            } catch (RuntimeException unknownTenant) {
-                settings.observers().tell(observer -> observer.listenerFailed(this, unknownTenant));
-            }
+        List<StateListener<S>> recipients = new ArrayList<>(listeners);
+        if (shared != null) {
+            recipients.addAll(shared.watchers.ofOtherHandles(entity(), lock));
         }
-    }
-
-    private void notifyEach(List<StateListener<S>> recipients, VersionedState<S> before, VersionedState<S> latest) {
         for (StateListener<S> listener : recipients) {
             try {
-                listener.onStateChange(before.state(), latest.state());
+                listener.onStateChange(before, latest);
             } catch (RuntimeException | Error failure) {
                 settings.observers().tell(observer -> observer.listenerFailed(this, failure));
             }
@@ -381,46 +348,21 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     /** Whether another instance has changed the state, so that the request may succeed from the new state. */
-    private boolean shouldRetry(TransitionRequest<S, E> request, TransitionResult<S> result) {
-        return switch (result.status()) {
-            case NOT_PERMITTED, GUARD_REJECTED, UNCHANGED -> hasChangedElsewhere();
-            case CONFLICT -> hasChangedElsewhere() && request.isRepeatable;
-            default -> false;
-        };
-    }
-
-    private boolean hasChangedElsewhere() {
-        long previousVersion = current.version();
+    private boolean shouldRetry(TransitionRequest<S, E> request, TransitionResult<S> result, String stamps) {
+        boolean isConflict = result.status() == TransitionStatus.CONFLICT;
+        if (shared == null || !isConflict && !REFUSALS.contains(result.status())) {
+            return false;
+        }
+        long version = current.version();
         try {
-            if (shared != null) {
-                current = shared.load();
-            }
+            current = shared.load();
         } catch (RuntimeException unavailable) {
             return false;
         }
-        return previousVersion != current.version();
-    }
-
-    private void refresh(SharedState<S, E> source) {
-        // Reset the flag first, because another transaction may be rolled back during the load
-        isStale = false;
-        try {
-            current = source.load();
-        } catch (RuntimeException unavailable) {
-            isStale = true;
-            throw unavailable;
-        }
-    }
-
-    private void addToHistory(TransitionRecord<S> transitionRecord) {
-        if (settings.history() == 0) {
-            return;
-        }
-        History<S> entries = history;
-        if (entries == null) {
-            history = entries = new History<>(settings.history());
-        }
-        entries.add(transitionRecord);
+        return shared.known.isRemoved
+                || (isConflict
+                        ? request.isRepeatable && !shared.stamps().equals(stamps)
+                        : current.version() != version);
     }
 
     /** Returns the key of a shared state, or the name of a local state. */

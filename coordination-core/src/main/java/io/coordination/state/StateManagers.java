@@ -65,8 +65,9 @@ public final class StateManagers implements AutoCloseable {
     public <S, E> AtomicStateManager<S, E> resume(
             StateDefinition<S, E> definition, String name, S state, long version) {
         if (!definition.states().contains(state) || version < 0) {
-            throw new IllegalArgumentException("\"" + name + "\" cannot be " + state + ", version " + version
-                    + ": its definition has the states " + definition.states() + ".");
+            throw new IllegalArgumentException(
+                    "\"" + name + "\" cannot be " + state + ", version " + version + ": its definition has the states "
+                            + definition.states() + ". Declare a state that only old rows have with legacyStates.");
         }
         if (definition.hasTimeouts()) {
             throw new IllegalArgumentException("The definition of \"" + name

@@ -1,5 +1,6 @@
 package io.coordination.state;
 
+import io.coordination.state.internal.Stamps;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -24,11 +25,6 @@ import org.jspecify.annotations.Nullable;
  * so the label is used instead.
  */
 final class StateNames<S> {
-
-    /**
-     * The length of the random prefix of an id: 120 bits. Together with the digest, an id is as long as in release 0.1.
-     */
-    static final int RANDOM_CHARACTERS = 20;
 
     private static final int DIGEST_CHARACTERS = 12;
 
@@ -73,7 +69,7 @@ final class StateNames<S> {
 
     /** Returns the id for another write of the same state. */
     static String idForSameState(String random, String id) {
-        return random + id.substring(Math.min(id.length(), RANDOM_CHARACTERS));
+        return random + id.substring(Math.min(id.length(), Stamps.RANDOM_CHARACTERS));
     }
 
     /** Returns the state that a write refers to, or null if it is not in the definition. */

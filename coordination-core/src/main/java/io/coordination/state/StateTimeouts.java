@@ -1,6 +1,7 @@
 package io.coordination.state;
 
 import io.coordination.runtime.LogText;
+import io.coordination.state.internal.Stamps;
 import io.coordination.state.internal.StateTimeout;
 import io.coordination.state.internal.StateTimers;
 import java.time.Duration;
@@ -30,13 +31,24 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
             if (!write.call()) {
                 return false;
             }
-            if (isNewStay && hasBegun(last)) {
+            if (isNewStay && Stamps.hasBegun(last)) {
                 timerIds(key, last).forEach(timers::cancel);
             }
             if (isNewStay || timerIds(key, next).stream().noneMatch(timers::isPending)) {
                 setTimers(key, next, Duration.ZERO);
             }
             return true;
+        });
+    }
+
+    /** Runs the removal of a stored state, and cancels its timers with it. */
+    boolean remove(String key, StoredState last, Callable<Boolean> removal) {
+        return timers.writeAtomically(() -> {
+            boolean isRemoved = removal.call();
+            if (isRemoved) {
+                timerIds(key, last).forEach(timers::cancel);
+            }
+            return isRemoved;
         });
     }
 
@@ -76,24 +88,32 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
         return definition.stateNames().find(stay.state(), stay.transition());
     }
 
-    /** False for an initial state that was never started, because the id of its change has no random part. */
-    static boolean hasBegun(StoredState stay) {
-        return stay.version() > 0 || stay.transition().length() > StateNames.RANDOM_CHARACTERS;
+    /** Whether the stay of a timeout has ended, because its state was left or its entity was removed. */
+    boolean isObsolete(StateTimeout timeout, StoredState stay, @Nullable String tenant) {
+        if (stay.transition().equals(timeout.entry())) {
+            return false;
+        }
+        if (stay.version() <= timeout.version() && (tenant == null || tenant.isEmpty()) && !timers.hasOneStateTable()) {
+            throw new SharedStateException(
+                    subjectOf(timeout) + " does not find the state that has set it. If each tenant has its"
+                            + " own states, define a ContextPropagator. If the state was removed, discard the dead letter.");
+        }
+        return true;
+    }
+
+    private String subjectOf(StateTimeout timeout) {
+        return "The timeout of " + definition.name() + " " + LogText.of(timeout.key());
     }
 
     /** Returns the durations whose transitions a timeout must run, given the state that has not been left since. */
     List<Duration> dueDurations(StateTimeout timeout, StoredState stay) {
-        String subject = "The timeout of " + definition.name() + " " + LogText.of(timeout.key());
-        if (!stay.transition().equals(timeout.entry())) {
-            throw new SharedStateException(subject + " does not find the state that has set it. If each tenant has its"
-                    + " own states, define a ContextPropagator. If the state was deleted, discard the dead letter.");
-        }
         List<Duration> remaining = durationsIn(stay).stream()
                 .filter(duration -> duration.compareTo(timeout.previous()) > 0 || alwaysLeaves(stay, duration))
                 .toList();
         if (remaining.isEmpty()) {
-            throw new SharedStateException(subject + " after " + timeout.elapsed() + " is not in the definition of this"
-                    + " instance. That is expected during an update. If you have removed it, discard the dead letter.");
+            throw new SharedStateException(
+                    subjectOf(timeout) + " after " + timeout.elapsed() + " is not in the definition of this"
+                            + " instance. That is expected during an update. If you have removed it, discard the dead letter.");
         }
         return remaining.stream()
                 .filter(duration -> duration.compareTo(timeout.elapsed()) <= 0)

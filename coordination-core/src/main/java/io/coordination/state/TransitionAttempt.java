@@ -4,6 +4,7 @@ import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
 import io.coordination.state.Transition.Action;
 import io.coordination.state.TransitionBuilder.Work;
+import io.coordination.state.internal.Turn;
 import io.coordination.time.Scheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class TransitionAttempt<S, E> {
     }
 
     /** Runs the transition. The caller updates its own state if the result is {@link TransitionStatus#COMMITTED}. */
-    TransitionResult<S> run(Transition<S, E> transition, String key) {
+    TransitionResult<S> run(Transition<S, E> transition, String key, Turn turn) {
         WriteOutcome beginOutcome =
                 shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.begin(transition);
         if (!beginOutcome.isWritten()) {
@@ -57,10 +58,10 @@ final class TransitionAttempt<S, E> {
         AtomicReference<@Nullable TransitionStatus> outcome = new AtomicReference<>();
         DefaultTransitionContext<S, E> context =
                 new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
+        Runnable dropRequests = turn.mark();
         Throwable failure = runActions(transition, context, outcome);
         if (failure == null && outcome.compareAndSet(null, TransitionStatus.COMMITTED)) {
-            WriteOutcome commitOutcome =
-                    shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.commit(transition);
+            WriteOutcome commitOutcome = shared == null ? WriteOutcome.WRITTEN : commit(shared, transition);
             if (commitOutcome.isWritten()) {
                 undoIfRolledBack(context);
                 return result(
@@ -69,11 +70,13 @@ final class TransitionAttempt<S, E> {
                         null,
                         List.of());
             }
+            dropRequests.run();
             // Do not undo the actions if the change may have been written.
             boolean isUnknown = commitOutcome.status() == TransitionStatus.UNKNOWN;
             return result(
                     commitOutcome.status(), transition, commitOutcome.cause(), isUnknown ? List.of() : undo(context));
         }
+        dropRequests.run();
         List<Throwable> rollbackFailures = undo(context);
         boolean hasTimedOut = outcome.get() == TransitionStatus.TIMED_OUT;
         if (failure instanceof InterruptedException && !hasTimedOut) {
@@ -85,6 +88,14 @@ final class TransitionAttempt<S, E> {
                 transition,
                 failure,
                 rollbackFailures);
+    }
+
+    private WriteOutcome commit(SharedState<S, E> state, Transition<S, E> transition) {
+        if (!transition.isInternal()) {
+            return state.commit(transition);
+        }
+        // The actions of a timeout must not be committed if the state was left meanwhile
+        return request.after == null ? WriteOutcome.WRITTEN : state.lockUnchanged();
     }
 
     private TransitionResult<S> result(

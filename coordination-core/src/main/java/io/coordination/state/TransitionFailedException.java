@@ -25,12 +25,16 @@ public final class TransitionFailedException extends CoordinationException {
 
     private static String describe(TransitionResult<?> result) {
         return switch (result.status()) {
-            case NOT_PERMITTED -> "there is no such transition. Check canFire first, or add a transition.";
+            case NOT_PERMITTED ->
+                "there is no such transition. Check " + (result.to() == null ? "canFire" : "state()")
+                        + " first, or add a transition.";
             case GUARD_REJECTED -> "a condition is not true.";
             case GUARD_ERROR -> "a guard threw an exception.";
             case ACTION_FAILED -> "an action failed." + ROLLBACK_NOTE;
             case TIMED_OUT -> "its actions took too long." + ROLLBACK_NOTE;
-            case CONFLICT -> "another instance changed the state first." + ROLLBACK_NOTE + " Check the current state.";
+            case CONFLICT ->
+                "another instance changed the state first, or the entity was removed." + ROLLBACK_NOTE
+                        + " Check the current state.";
             case FENCED ->
                 "the lease has ended, or a later holder of the lock changed the state first." + ROLLBACK_NOTE;
             case UNKNOWN ->

@@ -108,6 +108,10 @@ final class TransitionRequest<S, E> {
         return record;
     }
 
+    boolean hasReceiver() {
+        return result != null;
+    }
+
     void complete(TransitionResult<S> value) {
         if (result != null) {
             result.complete(value);

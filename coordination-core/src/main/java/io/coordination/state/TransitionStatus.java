@@ -16,7 +16,7 @@ public enum TransitionStatus {
     ACTION_FAILED,
     /** The actions timed out and are undone. */
     TIMED_OUT,
-    /** Another instance has changed the shared state first. The actions are undone. */
+    /** Another instance has changed the shared state first, or the entity was removed. The actions are undone. */
     CONFLICT,
     /** A later holder of the lock has changed the shared state, or the lease is lost. The actions are undone. */
     FENCED,
@@ -31,8 +31,7 @@ public enum TransitionStatus {
      */
     REJECTED,
     /**
-     * The request was made by an action or a listener, and runs after the current transition. It is dropped if that
-     * transition fails.
+     * The request was made by an action or a listener, and runs after the current transition. It is dropped if the action's transition fails. Its result is logged unless it is a success.
      */
     DEFERRED,
     /**

@@ -50,6 +50,9 @@ public final class JdbcStateStore implements SharedStateStore {
     /** Whether each write is committed immediately, even if the caller has a transaction. */
     private final boolean ignoresTransactions;
 
+    /** Kept, because each store reads the format of the table once. */
+    private final JdbcStateStore outside;
+
     private volatile @Nullable TableFormat format;
 
     /** A data source whose connections may or may not lead to the table. */
@@ -95,6 +98,7 @@ public final class JdbcStateStore implements SharedStateStore {
         this.table = table;
         this.application = application;
         this.ignoresTransactions = ignoresTransactions;
+        this.outside = ignoresTransactions ? this : new JdbcStateStore(transaction, table, null, true);
     }
 
     private static CallersTransaction transactionOn(DataSource dataSource, StateTable table) {
@@ -130,7 +134,7 @@ public final class JdbcStateStore implements SharedStateStore {
 
     @Override
     public SharedStateStore outsideOfTransactions() {
-        return ignoresTransactions ? this : new JdbcStateStore(transaction, table, null, true);
+        return outside;
     }
 
     @Override
@@ -196,6 +200,19 @@ public final class JdbcStateStore implements SharedStateStore {
 
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) {
+        return change((jdbc, name) -> write(jdbc, name, machine, key, expected, next));
+    }
+
+    @Override
+    public boolean remove(String machine, String key, String expected) {
+        return change((jdbc, name) -> jdbc.update(
+                "delete from " + name + " where id = ? and stamp = ?",
+                format(jdbc, name).id(List.of(machine, key)),
+                expected));
+    }
+
+    /** Returns whether the statement has changed its row. */
+    private boolean change(BiFunction<Session, String, Integer> statement) {
         try {
             OtherDataSource joined = findJoined();
             ThreadTransaction open =
@@ -203,7 +220,7 @@ public final class JdbcStateStore implements SharedStateStore {
             if (open != null) {
                 open.refuseReplay();
             }
-            return run((jdbc, name) -> write(jdbc, name, machine, key, expected, next) == 1);
+            return run(statement) == 1;
         } catch (DataAccessException e) {
             if (SqlErrors.isLockConflict(e) && !isInTransaction()) {
                 // Nothing was written: another transaction has changed the row or is about to change it

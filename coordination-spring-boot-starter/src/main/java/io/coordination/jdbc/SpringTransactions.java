@@ -128,6 +128,11 @@ public final class SpringTransactions implements OperationSurroundings, Transact
     }
 
     @Override
+    public boolean isActive() {
+        return ThreadTransaction.open() != null;
+    }
+
+    @Override
     public boolean hasRoom() {
         return TransactionOutcome.heldResources().keySet().stream()
                 .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));

@@ -17,8 +17,7 @@ import org.springframework.data.redis.core.ScanOptions;
 
 /**
  * Stores shared states in a single Redis deployment, with one script for each write. If Redis fails before it has
- * replicated or persisted a write, the write is lost; see {@link RedisLeaseStore}. States do not expire, so delete them
- * when they are no longer needed.
+ * replicated or persisted a write, the write is lost; see {@link RedisLeaseStore}. States do not expire, so remove them when they are no longer needed.
  *
  * <p>Thread-safe. Calls block until Redis replies.
  */
@@ -26,6 +25,7 @@ public final class RedisStateStore implements SharedStateStore {
 
     private static final Script LOAD = Script.read("load-state");
     private static final Script REPLACE = Script.read("replace-state");
+    private static final Script REMOVE = Script.read("remove-state");
     private static final int SCAN_COUNT = 10_000;
 
     private final RedisConnectionFactory connections;
@@ -83,6 +83,11 @@ public final class RedisStateStore implements SharedStateStore {
                     + key + "], because that state has changed too often during the call.");
         }
         return columnText(reply, 0).equals("1");
+    }
+
+    @Override
+    public boolean remove(String machine, String key, String expected) {
+        return columnText(run(REMOVE, machine, key, expected), 0).equals("1");
     }
 
     /**

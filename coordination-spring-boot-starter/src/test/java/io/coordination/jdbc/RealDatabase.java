@@ -22,7 +22,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
  * The supported databases, each started when a test first needs it. {@link StoreSource} selects the databases for the
  * current run.
  */
-enum RealDatabase {
+public enum RealDatabase {
     H2 {
         @Override
         DataSource create() {
@@ -59,7 +59,7 @@ enum RealDatabase {
      * Returns a connection pool for the database, which is created on first use with the starter's tables and a sale
      * table.
      */
-    DataSource dataSource() {
+    public DataSource dataSource() {
         if (pool == null) {
             DataSource database = create();
             pool = new HikariDataSource();
@@ -106,7 +106,7 @@ enum RealDatabase {
      *
      * @param transformer modifies the script before it runs
      */
-    static void runScript(DataSource dataSource, String script, UnaryOperator<String> transformer) {
+    public static void runScript(DataSource dataSource, String script, UnaryOperator<String> transformer) {
         try {
             String sql = transformer.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
             ResourceDatabasePopulator populator =

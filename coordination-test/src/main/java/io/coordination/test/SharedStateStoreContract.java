@@ -1,6 +1,7 @@
 package io.coordination.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
@@ -97,6 +98,25 @@ public abstract class SharedStateStoreContract {
         assertThat(store.replace(MACHINE, key, "two", state("B", 1, 0, "three", null)))
                 .isTrue();
         assertThat(store.load(MACHINE, key)).extracting(StoredState::pending).isNull();
+    }
+
+    /** A store that does not implement {@code remove} skips this test. */
+    @Test
+    void removeDeletesOnlyTheExpectedStateAndItsToken() throws Exception {
+        assumeThat(store.getClass()
+                        .getMethod("remove", String.class, String.class, String.class)
+                        .isDefault())
+                .isFalse();
+        assertThat(store.replace(MACHINE, key, "", state("A", 1, 7, "one", null)))
+                .isTrue();
+        assertThat(store.remove(MACHINE, key, "other")).isFalse();
+        assertThat(store.remove(MACHINE, key, "one")).isTrue();
+        assertThat(store.load(MACHINE, key)).isNull();
+        assertThat(store.replace(MACHINE, key, "one", state("B", 2, 7, "two", null)))
+                .isFalse();
+        assertThat(store.replace(MACHINE, key, "", state("A", 1, 3, "new", null)))
+                .isTrue();
+        assertThat(store.remove(MACHINE, key, "one")).isFalse();
     }
 
     /** A write as observed by its writer. */

@@ -31,4 +31,7 @@ public interface StateTimers {
     void cancel(String id);
 
     boolean isPending(String id);
+
+    /** False if several schemas have a table of states, so that a missing state may be in that of a tenant. */
+    boolean hasOneStateTable();
 }

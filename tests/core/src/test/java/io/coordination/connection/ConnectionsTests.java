@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Instances report the state of their connections to each other, in virtual time. */
@@ -119,6 +120,38 @@ class ConnectionsTests {
             assertThat(letter.payload().bytes()).asString().isEqualTo("nonsense");
             assertThat(letter.cause()).isInstanceOf(IllegalArgumentException.class);
         });
+    }
+
+    @Test
+    void goneInstancesAreHiddenAndMakeRoomForNewOnes() {
+        List<String> present = new ArrayList<>(List.of("first"));
+        List<String> reported = new ArrayList<>();
+        KnownConnections known = new KnownConnections("self", new KnownConnections.Callbacks() {
+            @Override
+            public void received(KnownConnections.ReceivedReport received) {
+                reported.add(received.report().owner().nodeId());
+            }
+
+            @Override
+            public void publish(Report report) {}
+
+            @Override
+            public List<String> otherInstances() {
+                return present;
+            }
+        });
+        List<String> nodes = new ArrayList<>(List.of("self", "first"));
+        IntStream.range(0, 600).forEach(number -> nodes.add("gone " + number));
+
+        for (int i = 0; i < nodes.size(); i++) {
+            known.receive(new Report(new ProcessId(nodes.get(i), 1), "bank", 1, ConnectionState.CONNECTED), i);
+        }
+
+        assertThat(reported).isEqualTo(nodes);
+        present.addAll(List.of("gone 0", "gone 599"));
+        assertThat(known.getReports())
+                .extracting(each -> each.report().owner().nodeId())
+                .containsExactly("first", "gone 599", "self");
     }
 
     @Test

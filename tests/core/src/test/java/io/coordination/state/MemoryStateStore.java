@@ -100,6 +100,13 @@ public final class MemoryStateStore implements SharedStateStore {
         return isWritten;
     }
 
+    @Override
+    public synchronized boolean remove(String machine, String key, String expected) {
+        requireAvailable();
+        Row row = rows.get(machine + "/" + key);
+        return row != null && row.state().stamp().equals(expected) && rows.remove(machine + "/" + key, row);
+    }
+
     /** Removes all rows, to simulate a rollback. */
     synchronized void clear() {
         rows.clear();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
+import io.coordination.state.internal.SharedEntity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,12 +83,12 @@ class SharedStatesTests {
     void oldestListenerBeyondTheLimitAndThoseOfOtherTenantsAreLeftOut() {
         SharedWatchers watchers = new SharedWatchers();
         for (int i = 0; i <= SharedWatchers.MAX_WATCHERS; i++) {
-            watchers.add(new SharedWatchers.Entity("order", "17", "tenant " + i), store, List.of(), (from, to) -> {});
+            watchers.add(new SharedEntity.Id("order", "17", "tenant " + i), store, List.of(), (from, to) -> {});
         }
 
-        assertThat(watchers.ofOtherHandles(new SharedWatchers.Entity("order", "17", "tenant 0"), this))
+        assertThat(watchers.ofOtherHandles(new SharedEntity.Id("order", "17", "tenant 0"), this))
                 .isEmpty();
-        assertThat(watchers.ofOtherHandles(new SharedWatchers.Entity("order", "17", "tenant 1"), this))
+        assertThat(watchers.ofOtherHandles(new SharedEntity.Id("order", "17", "tenant 1"), this))
                 .hasSize(1);
     }
 

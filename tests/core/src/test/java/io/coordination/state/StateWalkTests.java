@@ -54,8 +54,8 @@ class StateWalkTests {
                         ".* effects remain after .*|.* is missing in .*",
                         Mutant.of(
                                 StateMachine.class,
-                                "boolean cannotFail",
-                                "if (!chosen.isInternal()) current = new VersionedState<>(chosen.to(), from.version() + 1); $0")),
+                                "if (chosen == null) {",
+                                "if (chosen != null && !chosen.isInternal()) current = new VersionedState<>(chosen.to(), from.version() + 1); $0")),
                 new Mutation(
                         "actions are undone in forward order",
                         ".* effects remain after .*",
@@ -63,7 +63,7 @@ class StateWalkTests {
                 new Mutation(
                         "transitions requested by failed actions are still executed",
                         ".* a transition requested by a failed action was executed.*",
-                        Mutant.of(StateMachine.class, "rejectDeferred(before);", "")),
+                        Mutant.of(TransitionAttempt.class, "turn.mark()", "() -> {}")),
                 new Mutation(
                         "the timeout is ignored",
                         ".* although the timeout had expired",

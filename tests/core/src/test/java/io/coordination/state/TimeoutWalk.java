@@ -43,6 +43,7 @@ final class TimeoutWalk implements StateTimers {
     private long now;
     private long reservedAt;
 
+    private int handlingVersion;
     private boolean hasInterfered;
 
     TimeoutWalk(long seed) {
@@ -96,8 +97,9 @@ final class TimeoutWalk implements StateTimers {
                 .build();
     }
 
+    /** Uses any instance but the one that is running a timeout, on which the request would be deferred. */
     private AtomicStateManager<Status, Void> order() {
-        Version version = versions.get(random.nextInt(versions.size()));
+        Version version = versions.get((handlingVersion + 1 + random.nextInt(versions.size() - 1)) % versions.size());
         return version.states().of(version.definition(), "1");
     }
 
@@ -129,6 +131,7 @@ final class TimeoutWalk implements StateTimers {
             return;
         }
         int version = random.nextInt(handlers.size());
+        handlingVersion = version;
         Status before = order().state();
         hasInterfered = false;
         try {
@@ -170,6 +173,11 @@ final class TimeoutWalk implements StateTimers {
     @Override
     public void cancel(String id) {
         pending.removeIf(timer -> timer.id().equals(id));
+    }
+
+    @Override
+    public boolean hasOneStateTable() {
+        return true;
     }
 
     @Override

@@ -37,20 +37,19 @@ class TimeoutWalkTests {
                 new Mutation(
                         "a timeout of an earlier stay is not dropped",
                         "a timeout fails without a conflict",
-                        Mutant.of(
-                                SharedStates.class, "machine.version() > timeout.version()", "machine.version() < 0")),
+                        Mutant.of(StateTimeouts.class, "stay.transition().equals(timeout.entry())", "stay != null")),
                 new Mutation(
                         "a timeout is repeated from the new state",
                         "a timeout commits after its state was left",
-                        Mutant.of(StateMachine.class, "request.after == null &&", "")),
+                        Mutant.of(StateMachine.class, "request.after == null && shouldRetry", "shouldRetry")),
                 new Mutation(
                         "an internal timeout does not check the state",
                         "a timeout commits after its state was left",
-                        Mutant.of(SharedStates.class, "!shared.lockUnchanged()", "shared == null")),
+                        Mutant.of(TransitionAttempt.class, "request.after == null ?", "request != null ?")),
                 new Mutation(
                         "a longer duration gets no timer",
                         "a reservation has lost its timeout",
-                        Mutant.of(SharedStates.class, "timeouts.onStayed(timeout, shared.stored());", "")),
+                        Mutant.of(SharedStates.class, "timeouts.onStayed(timeout, stay);", "")),
                 new Mutation(
                         "a longer duration runs with the old timer",
                         "a reservation expires early",
@@ -63,6 +62,6 @@ class TimeoutWalkTests {
                 new Mutation(
                         "leaving a state cancels nothing",
                         "a timer outlives its state",
-                        Mutant.of(StateTimeouts.class, "isNewStay && hasBegun(last)", "$0 && key == null")));
+                        Mutant.of(StateTimeouts.class, "isNewStay && Stamps.hasBegun(last)", "$0 && key == null")));
     }
 }

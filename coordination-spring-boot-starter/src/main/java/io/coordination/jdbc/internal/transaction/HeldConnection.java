@@ -13,16 +13,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * A connection of the pool that the calling thread holds without a transaction. Spring keeps one during the callbacks
- * of a transaction, and open-in-view until the request ends.
+ * A connection of the pool that the calling thread holds. Spring keeps one during a transaction and its callbacks,
+ * and open-in-view until the request ends.
  *
- * @param isIdle false if it may have an open result, or the work of a transaction whose end has failed
+ * @param isIdle false if it may have an open result, or the work of a transaction that is open or whose end has failed
  */
 record HeldConnection(Connection connection, boolean isIdle) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** Returns null if the thread holds none of this data source, or has a transaction on it. */
+    /** Returns null if the thread holds none of this data source. */
     static @Nullable HeldConnection find(DataSource dataSource) {
         // The starter's own callbacks hide the resources of a transaction that has ended
         Object hidden = TransactionOutcome.heldResources()
@@ -31,7 +31,7 @@ record HeldConnection(Connection connection, boolean isIdle) {
             TransactionConnection held = known.connection();
             if (held != null && (held.isBoundTo(dataSource) || held.isHeldBy(hidden))) {
                 // Other JPA providers than Hibernate return theirs with the commit
-                Connection connection = known.isOpen() || held.isUnused() ? null : held.get();
+                Connection connection = held.isUnused() ? null : held.get();
                 return connection == null
                         ? null
                         : new HeldConnection(connection, known.isEndConfirmed && !held.isInUse());

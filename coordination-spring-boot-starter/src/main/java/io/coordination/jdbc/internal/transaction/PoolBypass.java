@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the connection for a caller without a transaction. That is one of the pool, unless the thread still holds
+ * Provides the connection for statements outside a transaction. That is one of the pool, unless the thread still holds
  * one: if such threads waited for a second connection, they could wait for each other. They get the one they hold if it
  * is idle, or else a free one of the pool, or else one of the starter's own. Thread-safe.
  */

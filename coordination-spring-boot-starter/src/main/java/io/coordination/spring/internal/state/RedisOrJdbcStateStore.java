@@ -1,6 +1,8 @@
 package io.coordination.spring.internal.state;
 
+import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.redis.RedisStateStore;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
@@ -9,6 +11,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Stores shared states in Redis, alongside the locks. If a database has the state table, the states remain in that
@@ -22,6 +25,7 @@ public final class RedisOrJdbcStateStore implements SharedStateStore {
 
     private final RedisStateStore redis;
     private final StateDataSources dataSources;
+    private final WarningLimit warning = new WarningLimit();
     private volatile @Nullable SharedStateStore resolvedStore;
 
     public RedisOrJdbcStateStore(RedisStateStore redis, DataSources dataSources) {
@@ -60,7 +64,31 @@ public final class RedisOrJdbcStateStore implements SharedStateStore {
 
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) throws Exception {
-        return resolveStore().replace(machine, key, expected, next);
+        return storeForWrite(machine).replace(machine, key, expected, next);
+    }
+
+    @Override
+    public boolean remove(String machine, String key, String expected) throws Exception {
+        return storeForWrite(machine).remove(machine, key, expected);
+    }
+
+    private SharedStateStore storeForWrite(String machine) {
+        SharedStateStore store = resolveStore();
+        if (store == redis && warning.isUnused("") && hasTransaction() && warning.once()) {
+            log.warn(
+                    "A state of \"{}\" changes in a database transaction, but shared states are in Redis, so a rollback will not undo the change."
+                            + " To keep them in the database, stop all instances, create the table {}, and copy the existing states into it. This is logged once.",
+                    machine,
+                    dataSources.databases().jdbc.stateTable());
+        }
+        return store;
+    }
+
+    private boolean hasTransaction() {
+        DataSource database = TransactionSynchronizationManager.isActualTransactionActive()
+                ? dataSources.databases().uniqueDataSource()
+                : null;
+        return database != null && ThreadTransaction.on(database) != null;
     }
 
     @Override

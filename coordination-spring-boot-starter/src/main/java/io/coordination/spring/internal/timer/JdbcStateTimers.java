@@ -28,6 +28,7 @@ final class JdbcStateTimers implements StateTimers {
     private final TimerService service;
     private final SharedStateStore states;
     private final CallersTransaction transaction;
+    private final Substitute onlyTable;
 
     /** Not the application's manager: with JPA and open-in-view, its commit would flush the request's entities. */
     private final TransactionTemplate ownTransaction;
@@ -37,7 +38,8 @@ final class JdbcStateTimers implements StateTimers {
         this.topic = topic;
         this.service = service;
         this.states = states;
-        this.transaction = new CallersTransaction(own, Database.Explainer.NONE, Substitute.withOnlyTable(stateTable));
+        this.onlyTable = Substitute.withOnlyTable(stateTable);
+        this.transaction = new CallersTransaction(own, Database.Explainer.NONE, onlyTable);
         DataSourceTransactionManager manager = new DataSourceTransactionManager(own.dataSource());
         TransactionTracker.attachTo(manager);
         this.ownTransaction = new TransactionTemplate(manager);
@@ -95,5 +97,10 @@ final class JdbcStateTimers implements StateTimers {
     @Override
     public boolean isPending(String id) {
         return !service.store.find(List.of(new TimerName(topic, id))).isEmpty();
+    }
+
+    @Override
+    public boolean hasOneStateTable() {
+        return transaction.run(onlyTable.test()::test);
     }
 }

@@ -8,16 +8,19 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.durable.DurableListeners;
+import io.coordination.jdbc.StateTable;
 import io.coordination.jdbc.StoreSource;
 import io.coordination.spring.internal.transaction.Server;
 import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.state.AtomicStateManager;
+import io.coordination.state.SharedStateStore;
 import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;
 import io.coordination.state.StateManagers;
 import io.coordination.state.TransitionBuilder;
 import io.coordination.state.TransitionStatus;
 import io.coordination.test.timer.TestTimers;
+import io.coordination.timer.internal.TimerName;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -111,6 +114,21 @@ abstract class StateTimeoutCases {
         assertThatNoException().isThrownBy(() -> order().transitionTo(target).orThrow());
     }
 
+    /** Shares the database, but not the turns, and runs no timeouts. */
+    private SharedStates otherInstance() {
+        SharedStateStore store = shop.bean(SharedStateStore.class);
+        TimerRuntime runtime = shop.bean(TimerRuntime.class);
+        return new SharedStates(
+                shop.bean(StateManagers.class),
+                store,
+                (name, unused, handler) -> new JdbcStateTimers(
+                        TimerName.STATE_TOPIC_PREFIX + name,
+                        runtime.service(),
+                        store,
+                        StateTable.DEFAULT_NAME,
+                        runtime.connections()));
+    }
+
     private void assertAfterMinutes(int minutes, Status state, int balance) {
         shop.bean(TestTimers.class).advance(Duration.ofMinutes(minutes));
         assertThat(order().state()).isEqualTo(state);
@@ -169,15 +187,59 @@ abstract class StateTimeoutCases {
         use(shops.on(server));
         start();
         assertAfterMinutes(60 * reminders, Status.RESERVED, reminders);
-        DURING_NEXT_ACTION.set(() -> onOtherThread(() -> {
-            change(Status.PAID);
-            change(Status.RESERVED);
-        }));
+        // The callers of this instance would wait for their turn
+        DURING_NEXT_ACTION.set(() -> onOtherThread(() -> assertThatNoException().isThrownBy(() -> {
+            AtomicStateManager<Status, Void> elsewhere = otherInstance().of(definition, Long.toString(account));
+            elsewhere.transitionTo(Status.PAID).orThrow();
+            elsewhere.transitionTo(Status.RESERVED).orThrow();
+        })));
 
         assertAfterMinutes(60, Status.RESERVED, reminders);
 
         assertThat(order().version()).isEqualTo(2);
         assertAfterMinutes(120, Status.EXPIRED, reminders + 11);
+    }
+
+    @ParameterizedTest
+    @StoreSource(embeddedOnly = "POSTGRESQL")
+    void removalTakesTheTimersAlongInItsTransaction(Server server) {
+        use(shops.on(server));
+        start();
+        shop.transaction(TransactionDefinition.ISOLATION_DEFAULT).executeWithoutResult(status -> {
+            states.remove(definition, Long.toString(account));
+            status.setRollbackOnly();
+        });
+        assertAfterMinutes(60, Status.RESERVED, 1);
+
+        states.remove(definition, Long.toString(account));
+
+        assertThat(hasTimers()).isFalse();
+        assertThat(shop.hasRow("coordination_state where state_key = ?", Long.toString(account)))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @StoreSource(value = "POSTGRESQL", embeddedOnly = "POSTGRESQL")
+    void timeoutThatHasFiredIsDroppedWithItsEntity(Server server) {
+        use(shops.on(server));
+        start();
+        DURING_NEXT_ACTION.set(() -> onOtherThread(() -> {
+            otherInstance().remove(definition, Long.toString(account));
+            otherInstance().start(definition, Long.toString(account));
+        }));
+
+        assertAfterMinutes(60, Status.RESERVED, 0);
+
+        assertAfterMinutes(120, Status.EXPIRED, 11);
+    }
+
+    @Test
+    void actionOfAReminderMayLeaveTheState() {
+        use(shops.on(Server.H2));
+        start();
+        DURING_NEXT_ACTION.set(() -> assertThatNoException().isThrownBy(() -> order().transitionTo(Status.PAID)));
+
+        assertAfterMinutes(180, Status.PAID, 1);
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.coordination.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.coordination.jdbc.JdbcStateStore;
+import io.coordination.jdbc.StateTable;
 import io.coordination.redis.RedisStateStore;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
@@ -9,12 +12,17 @@ import io.coordination.support.server.RealRedis;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -22,6 +30,7 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Tests where an application that uses Redis stores its states if the database also has the state table, which the
@@ -59,6 +68,43 @@ class StatesInRedisTests {
             assertThat(context.getBean(SharedStateStore.class).load("order", "1"))
                     .isEqualTo(PAID);
         }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void changeInATransactionWarnsOnceUntilTheStatesAreCopied(CapturedOutput output) throws Exception {
+        Database database = Server.H2.createEmptyDatabase().runScript(Server.H2.allTablesScript());
+        Object unused = createRedisStore("copied").replace("order", "1", "", PAID);
+        String warning = "create the table coordination_state, and copy the existing states";
+        try (ConfigurableApplicationContext context = start(database, "copied")) {
+            SharedStateStore store = context.getBean(SharedStateStore.class);
+            unused = store.replace("order", "2", "", PAID);
+            assertThat(output).doesNotContain(warning);
+            writeAndRollBack(context, "3");
+            writeAndRollBack(context, "4");
+            assertThat(output).containsOnlyOnce(warning);
+
+            unused = new JdbcStateStore(
+                            context.getBean(DataSource.class), new StateTable(StateTable.DEFAULT_NAME, "shop"))
+                    .replace("order", "1", "", Objects.requireNonNull(store.load("order", "1")));
+        }
+
+        try (ConfigurableApplicationContext context = start(database, "copied")) {
+            writeAndRollBack(context, "5");
+            assertThat(context.getBean(SharedStateStore.class).load("order", "1"))
+                    .isEqualTo(PAID);
+            assertThat(context.getBean(SharedStateStore.class).load("order", "5"))
+                    .isNull();
+            assertThat(output).containsOnlyOnce(warning);
+        }
+    }
+
+    private static void writeAndRollBack(ConfigurableApplicationContext context, String key) {
+        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+            assertThatNoException()
+                    .isThrownBy(() -> context.getBean(SharedStateStore.class).replace("order", key, "", PAID));
+            status.setRollbackOnly();
+        });
     }
 
     static Stream<RedisConnectionFactory> clients() {

@@ -1,0 +1,133 @@
+package io.coordination.state.internal;
+
+import io.coordination.Transactions;
+import io.coordination.runtime.internal.Mutex;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.Condition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the callers of one entity take turns, in order of arrival. Thread-safe.
+ *
+ * <p>A caller of a shared state stops waiting if the holder of the turn may be waiting for it. The store then decides
+ * between the two, as it does between instances.
+ */
+public sealed class TurnQueue permits SharedEntity {
+
+    /** A turn that lasts this long may be blocked by a row that a waiter's transaction has locked. */
+    private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /** Queues whose callers may wait for each other. The lock guards all of them. */
+    record Group(Mutex lock, Map<Thread, TurnQueue> awaited) {
+        Group() {
+            this(new Mutex(), new HashMap<>());
+        }
+    }
+
+    private record Caller(Thread thread, boolean hasTransaction, Condition wakeUp) {}
+
+    private final Group group;
+    private final Map<Thread, Turn> turns = new HashMap<>(2);
+
+    /** The first caller holds the turn. */
+    private final Deque<Caller> callers = new ArrayDeque<>(1);
+
+    private long heldSince;
+
+    /** Creates the queue of a machine in memory. */
+    public TurnQueue() {
+        this(new Group());
+    }
+
+    TurnQueue(Group group) {
+        this.group = group;
+    }
+
+    public int waiting() {
+        return group.lock.call(() -> Math.max(0, callers.size() - 1));
+    }
+
+    /** Returns the calling thread's turn if it is inside a guard, an action or a listener of the entity. */
+    public @Nullable Turn findRunning() {
+        Turn turn = group.lock.call(() -> turns.get(Thread.currentThread()));
+        return turn != null && turn.isRunning() ? turn : null;
+    }
+
+    /** Returns the turn, which the caller must close, or null if a limit is exceeded. A thread may enter its own turn. */
+    public @Nullable Turn take(int maximumWaiting, Duration waitAtMost, Transactions transactions)
+            throws InterruptedException {
+        Thread thread = Thread.currentThread();
+        Caller caller =
+                new Caller(thread, this instanceof SharedEntity && transactions.isActive(), group.lock.newCondition());
+        group.lock.lockInterruptibly();
+        try {
+            if (!turns.containsKey(thread)) {
+                if (callers.size() > maximumWaiting || !await(caller, waitAtMost, transactions)) {
+                    return null;
+                }
+                turns.put(
+                        thread,
+                        new Turn(() -> group.lock.run(() -> {
+                            turns.remove(thread);
+                            leave(caller);
+                        })));
+            }
+            return turns.get(thread).enter();
+        } finally {
+            group.lock.unlock();
+        }
+    }
+
+    private boolean await(Caller caller, Duration waitAtMost, Transactions transactions) throws InterruptedException {
+        long arrivedAt = System.nanoTime();
+        heldSince = callers.isEmpty() ? arrivedAt : heldSince;
+        callers.add(caller);
+        group.awaited.put(caller.thread, this);
+        try {
+            while (callers.peek() != caller && !closesCycle(caller)) {
+                long now = System.nanoTime();
+                long untilStall = caller.hasTransaction ? heldSince + STALL_NANOS - now : Long.MAX_VALUE;
+                // A holder without a transaction may need the caller's connection
+                if (untilStall <= 0
+                        || caller.hasTransaction && !callers.element().hasTransaction && !transactions.hasRoom()) {
+                    return true;
+                }
+                long left = waitAtMost.toNanos() - (now - arrivedAt);
+                if (left <= 0) {
+                    return false;
+                }
+                caller.wakeUp.awaitNanos(Math.min(left, untilStall));
+            }
+            return true;
+        } catch (InterruptedException | RuntimeException failure) {
+            leave(caller);
+            throw failure;
+        } finally {
+            group.awaited.remove(caller.thread);
+            if (callers.peek() != caller) {
+                leave(caller);
+            }
+        }
+    }
+
+    /** The walk ends, because each cycle is broken by the caller that closes it. */
+    private boolean closesCycle(Caller caller) {
+        Thread holder = callers.element().thread;
+        TurnQueue next = group.awaited.get(holder);
+        return holder == caller.thread
+                || next != null && next.callers.element().thread != holder && next.closesCycle(caller);
+    }
+
+    private void leave(Caller caller) {
+        boolean wasHolder = callers.peek() == caller;
+        callers.remove(caller);
+        if (wasHolder && !callers.isEmpty()) {
+            heldSince = System.nanoTime();
+            callers.element().wakeUp.signal();
+        }
+    }
+}
