@@ -17,8 +17,10 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -53,6 +56,7 @@ class SharedStatesInTransactionsTests {
                                         duringNextCharge.getAndSet(() -> {}).run();
                                     },
                                     context -> log.add("refund")))
+            .transition("paid", "returned", back -> back.on("return"))
             .transition("reserved", "cancelled", cancel -> cancel.on("cancel"))
             .transition(
                     "paid",
@@ -115,6 +119,45 @@ class SharedStatesInTransactionsTests {
 
         assertThat(second.get()).isEqualTo(TransitionStatus.NOT_PERMITTED);
         assertThat(log).containsExactly("charge");
+    }
+
+    @ParameterizedTest
+    @StoreSource({"MARIADB", "MYSQL"})
+    void databaseEndsTheDeadlockOfOppositeOrders(RealDatabase database) throws Exception {
+        use(database.dataSource());
+        // With this limit, a caller that waits for its turn is rejected before it would go ahead
+        try (StateManagers limited = StateManagers.builder()
+                .transactions(new SpringTransactions())
+                .waitAtMost(Duration.ofSeconds(4))
+                .build()) {
+            states = new SharedStates(limited, new JdbcStateStore(database.dataSource()));
+            List<String> keys = List.of(key, key + "-2");
+            for (String each : keys) {
+                states.of(order, each).fire("pay").orThrow();
+            }
+            CyclicBarrier bothHaveOne = new CyclicBarrier(2);
+
+            var outcomes = IntStream.range(0, 2)
+                    .mapToObj(first -> onOtherThread(() -> transaction.execute(status -> {
+                        try {
+                            states.of(order, keys.get(first)).fire("return").orThrow();
+                            bothHaveOne.await();
+                            return states.of(order, keys.get(1 - first))
+                                    .fire("return")
+                                    .status()
+                                    .name();
+                        } catch (Exception failure) {
+                            status.setRollbackOnly();
+                            return failure instanceof PessimisticLockingFailureException
+                                    ? "deadlock"
+                                    : failure.toString();
+                        }
+                    })))
+                    .toList();
+
+            assertThat(List.of(outcomes.get(0).get(), outcomes.get(1).get()))
+                    .containsExactlyInAnyOrder("COMMITTED", "deadlock");
+        }
     }
 
     @Test

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +24,18 @@ public sealed class TurnQueue permits SharedEntity {
     /** A turn that lasts this long may be blocked by a row that a waiter's transaction has locked. */
     private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /** Queues whose callers may wait for each other. The lock guards all of them. */
-    record Group(Mutex lock, Map<Thread, TurnQueue> awaited) {
+    /**
+     * Queues whose callers may wait for each other. The lock guards all of them.
+     *
+     * @param overlapping the threads that share a turn. They wait for no other, because their rows may block each other
+     */
+    record Group(Mutex lock, Map<Thread, Caller> waiting, Set<Thread> overlapping) {
         Group() {
-            this(new Mutex(), new HashMap<>());
+            this(new Mutex(), new HashMap<>(), new HashSet<>());
         }
     }
 
-    private record Caller(Thread thread, boolean hasTransaction, Condition wakeUp) {}
+    private record Caller(Thread thread, TurnQueue queue, boolean hasTransaction, Condition wakeUp) {}
 
     private final Group group;
     private final Map<Thread, Turn> turns = new HashMap<>(2);
@@ -61,8 +68,8 @@ public sealed class TurnQueue permits SharedEntity {
     public @Nullable Turn take(int maximumWaiting, Duration waitAtMost, Transactions transactions)
             throws InterruptedException {
         Thread thread = Thread.currentThread();
-        Caller caller =
-                new Caller(thread, this instanceof SharedEntity && transactions.isActive(), group.lock.newCondition());
+        Caller caller = new Caller(
+                thread, this, this instanceof SharedEntity && transactions.isActive(), group.lock.newCondition());
         group.lock.lockInterruptibly();
         try {
             if (!turns.containsKey(thread)) {
@@ -73,8 +80,16 @@ public sealed class TurnQueue permits SharedEntity {
                         thread,
                         new Turn(() -> group.lock.run(() -> {
                             turns.remove(thread);
+                            group.overlapping.remove(thread);
                             leave(caller);
                         })));
+                if (turns.size() > 1) {
+                    group.overlapping.addAll(turns.keySet());
+                    turns.keySet().stream()
+                            .map(group.waiting::get)
+                            .filter(Objects::nonNull)
+                            .forEach(other -> other.wakeUp.signal());
+                }
             }
             return turns.get(thread).enter();
         } finally {
@@ -86,9 +101,9 @@ public sealed class TurnQueue permits SharedEntity {
         long arrivedAt = System.nanoTime();
         heldSince = callers.isEmpty() ? arrivedAt : heldSince;
         callers.add(caller);
-        group.awaited.put(caller.thread, this);
+        group.waiting.put(caller.thread, caller);
         try {
-            while (callers.peek() != caller && !closesCycle(caller)) {
+            while (callers.peek() != caller && !group.overlapping.contains(caller.thread) && !closesCycle(caller)) {
                 long now = System.nanoTime();
                 long untilStall = caller.hasTransaction ? heldSince + STALL_NANOS - now : Long.MAX_VALUE;
                 // A holder without a transaction may need the caller's connection
@@ -107,7 +122,7 @@ public sealed class TurnQueue permits SharedEntity {
             leave(caller);
             throw failure;
         } finally {
-            group.awaited.remove(caller.thread);
+            group.waiting.remove(caller.thread);
             if (callers.peek() != caller) {
                 leave(caller);
             }
@@ -116,10 +131,10 @@ public sealed class TurnQueue permits SharedEntity {
 
     /** The walk ends, because each cycle is broken by the caller that closes it. */
     private boolean closesCycle(Caller caller) {
-        Thread holder = callers.element().thread;
-        TurnQueue next = group.awaited.get(holder);
-        return holder == caller.thread
-                || next != null && next.callers.element().thread != holder && next.closesCycle(caller);
+        Caller holder = callers.element();
+        Caller next = group.waiting.get(holder.thread);
+        return holder.thread == caller.thread
+                || next != null && next.queue.callers.element() != next && next.queue.closesCycle(caller);
     }
 
     private void leave(Caller caller) {
