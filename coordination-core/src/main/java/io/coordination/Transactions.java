@@ -37,9 +37,7 @@ public interface Transactions {
         return join(onOutcome);
     }
 
-    /**
-     * {@return whether the calling thread has a transaction, or false if that is unknown}
-     */
+    /** {@return whether the calling thread has a transaction, or false if that is unknown} */
     default boolean isActive() {
         return false;
     }

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -36,16 +35,14 @@ final class SharedState<S, E> {
     /** Appended to the definition name to form the name of the {@link #marker} row. */
     private static final String MARKER_SUFFIX = ", begun";
 
-    /** Tests whether another instance's differing definition still has to be logged. */
-    private final Predicate<String> shouldReport;
-
+    final SharedStates owner;
     private final SharedStateStore store;
     private final StateDefinition<S, E> definition;
     private final StateNames<S> names;
     private final String machine;
     private final String key;
     private final @Nullable Lease lease;
-    final SharedWatchers watchers;
+
     private final @Nullable StateTimeouts<S, E> timeouts;
 
     /**
@@ -62,37 +59,27 @@ final class SharedState<S, E> {
     private @Nullable RuntimeException failure;
 
     SharedState(
-            Predicate<String> shouldReport,
-            SharedWatchers watchers,
-            SharedEntity.Registry entities,
+            SharedStates owner,
             SharedEntity.Id id,
             SharedStateStore store,
             StateDefinition<S, E> definition,
             @Nullable Lease lease,
             @Nullable StateTimeouts<S, E> timeouts) {
-        this.shouldReport = shouldReport;
+        this.owner = owner;
         this.store = store;
-        this.watchers = watchers;
         this.definition = definition;
         this.names = definition.stateNames();
         this.machine = id.definition();
         this.key = Objects.requireNonNull(id.key(), "key");
         this.lease = lease;
         this.timeouts = timeouts;
-        this.entity = entities.get(id);
+        this.entity = owner.entities.get(id);
         this.known = new KnownState(entity, store, initialStoredState(0, NO_STAMP));
-        SharedStateStore nonTransactionalStore = store.outsideOfTransactions();
-        this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
+        SharedStateStore outside = store.outsideOfTransactions();
+        SharedEntity.Id markerId = new SharedEntity.Id(machine + MARKER_SUFFIX, key, id.tenant());
+        this.marker = outside == store || !definition.hasRecoveries()
                 ? null
-                : new SharedState<>(
-                        shouldReport,
-                        watchers,
-                        entities,
-                        new SharedEntity.Id(machine + MARKER_SUFFIX, key, id.tenant()),
-                        nonTransactionalStore,
-                        definition,
-                        lease,
-                        null);
+                : new SharedState<>(owner, markerId, outside, definition, lease, null);
     }
 
     String name() {
@@ -128,7 +115,7 @@ final class SharedState<S, E> {
         failure = null;
         return call("read", () -> {
             known.onRead(read());
-            Pending pending = known.get().pending();
+            Pending pending = known.state.pending();
             if (pending != null && pending.isExpired()) {
                 recover(pending);
             }
@@ -139,7 +126,7 @@ final class SharedState<S, E> {
             if (failure != null) {
                 throw failure;
             }
-            return new VersionedState<>(state(), known.get().version());
+            return new VersionedState<>(state(), known.state.version());
         });
     }
 
@@ -150,12 +137,8 @@ final class SharedState<S, E> {
         } catch (SharedStateException e) {
             throw e;
         } catch (Exception e) {
-            throw captureIfInTransaction(e)
-                    ? Objects.requireNonNull(failure)
-                    : new SharedStateException(
-                            "The state of " + name() + " cannot be " + verb + ": "
-                                    + LogText.of(String.valueOf(e.getMessage())),
-                            e);
+            String message = "The state of " + name() + " cannot be " + verb + ": " + LogText.of("" + e.getMessage());
+            throw captureIfInTransaction(e) ? Objects.requireNonNull(failure) : new SharedStateException(message, e);
         }
     }
 
@@ -165,18 +148,18 @@ final class SharedState<S, E> {
         StoredState latest = known.catchUp(this::load) && entity.writer == null ? entity.latestWrite : null;
         if (latest != null
                 && latest.pending() == null
-                && latest.version() > known.get().version()
+                && latest.version() > known.state.version()
                 && isInTransaction()) {
             // The transaction's snapshot is too old. On MariaDB and MySQL, it sees the row again once it has written it
             call("read", () -> store.replace(machine, key, latest.stamp(), latest));
             load();
         }
-        return new VersionedState<>(state(), known.get().version());
+        return new VersionedState<>(state(), known.state.version());
     }
 
     /** Returns a value that changes with each write. */
     String stamps() {
-        return known.get().stamp() + (marker == null ? "" : marker.stamps());
+        return known.state.stamp() + (marker == null ? "" : marker.stamps());
     }
 
     private StoredState read() throws Exception {
@@ -184,7 +167,7 @@ final class SharedState<S, E> {
         if (stored == null) {
             return initialStoredState(0, NO_STAMP);
         }
-        if (!stored.definition().equals(definition.digest()) && shouldReport.test(stored.definition())) {
+        if (!stored.definition().equals(definition.digest()) && owner.warnings.once(stored.definition())) {
             log.warn(
                     "{} was last changed by an instance with another definition."
                             + " This is expected during an update; otherwise, incompatible instances are running"
@@ -201,13 +184,12 @@ final class SharedState<S, E> {
     }
 
     private S state() {
-        S state = names.find(known.get().state(), known.get().transition());
+        S state = names.find(known.state.state(), known.state.transition());
         if (state == null) {
-            throw new SharedStateException(
-                    "The state of " + name() + " is " + LogText.of(known.get().state())
-                            + ", and its definition has " + definition.states()
-                            + ". Give all instances the same definition, and declare an obsolete state with legacyStates"
-                            + " until no entity is in that state.");
+            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state.state())
+                    + ", and its definition has " + definition.states()
+                    + ". Give all instances the same definition, and declare an obsolete state with legacyStates"
+                    + " until no entity is in that state.");
         }
         return state;
     }
@@ -216,7 +198,7 @@ final class SharedState<S, E> {
 
     /** Records that the actions of a transition are about to begin, if the transition has a recovery. */
     WriteOutcome begin(Transition<S, E> transition) {
-        long version = known.get().version();
+        long version = known.state.version();
         try {
             if (pending() != null) {
                 load();
@@ -224,7 +206,7 @@ final class SharedState<S, E> {
         } catch (RuntimeException unavailable) {
             return new WriteOutcome(TransitionStatus.REJECTED, unavailable);
         }
-        if (known.get().version() != version || known.isRemoved) {
+        if (known.state.version() != version || known.isRemoved) {
             return WriteOutcome.CONFLICT;
         }
         Pending pending = pending();
@@ -254,7 +236,7 @@ final class SharedState<S, E> {
         WriteOutcome beginOutcome = markerRow.write(next);
         if (beginOutcome.isWritten()) {
             store.afterTransaction(committed -> {
-                Pending pending = markerRow.known.get().pending();
+                Pending pending = markerRow.known.state.pending();
                 if (!committed && pending != null) {
                     // Expire the marker immediately, so that the next request undoes the actions.
                     markerRow.rewrite(new Pending(pending.to(), Duration.ZERO));
@@ -269,11 +251,9 @@ final class SharedState<S, E> {
      * the state changes.
      */
     private @Nullable Pending pending() {
-        return known.get().pending() == null
-                        && marker != null
-                        && marker.known.get().version() >= known.get().version()
-                ? marker.known.get().pending()
-                : known.get().pending();
+        return known.state.pending() == null && marker != null && marker.known.state.version() >= known.state.version()
+                ? marker.known.state.pending()
+                : known.state.pending();
     }
 
     WriteOutcome commit(Transition<S, E> transition) {
@@ -282,14 +262,18 @@ final class SharedState<S, E> {
         }
         String id = names.id(nextNonce(), transition.to());
         return write(new StoredState(
-                names.label(transition.to()), known.get().version() + 1, token(), id, id, definition.digest(), null));
+                names.label(transition.to()), known.state.version() + 1, token(), id, id, definition.digest(), null));
     }
 
     void clearPending() {
-        if (known.get().pending() != null) {
+        if (known.state.pending() != null) {
             rewrite(null);
-        } else if (marker != null && marker.known.get().pending() != null) {
-            marker.rewrite(null);
+        } else if (marker != null && marker.known.state.pending() != null) {
+            try {
+                marker.delete();
+            } catch (RuntimeException cannotRemove) {
+                marker.rewrite(null);
+            }
         }
     }
 
@@ -307,23 +291,23 @@ final class SharedState<S, E> {
 
     /** Stores the present state with this definition, which sets the timers that it lacks. */
     WriteOutcome start() {
-        String stamp = StateNames.idForSameState(nextNonce(), known.get().stamp());
-        String entry = Stamps.hasBegun(known.get()) ? known.get().transition() : names.id(nextNonce(), state());
+        String stamp = StateNames.idForSameState(nextNonce(), known.state.stamp());
+        String entry = Stamps.hasBegun(known.state) ? known.state.transition() : names.id(nextNonce(), state());
         WriteOutcome outcome = write(new StoredState(
-                known.get().state(),
-                known.get().version(),
+                known.state.state(),
+                known.state.version(),
                 token(),
                 entry,
                 stamp,
                 definition.digest(),
-                known.get().pending()));
+                known.state.pending()));
         rethrowFailure();
         return outcome;
     }
 
     /** Locks the state in the caller's transaction without changing it. Fails if it has changed since it was read. */
     WriteOutcome lockUnchanged() {
-        return write(withPending(known.get().pending(), known.get().stamp()));
+        return write(withPending(known.state.pending(), known.state.stamp()));
     }
 
     // ---- removal
@@ -340,9 +324,8 @@ final class SharedState<S, E> {
                 return;
             }
             if (attempt == MAX_ATTEMPTS) {
-                throw new SharedStateException(
-                        name()
-                                + " is not removed, because another transaction has changed it. Try again, in a new transaction.");
+                throw new SharedStateException(name() + " is not removed, because another transaction has changed it."
+                        + " Try again, in a new transaction.");
             }
             load();
         }
@@ -356,13 +339,13 @@ final class SharedState<S, E> {
         if (!entity.hasUncommittedChange() || markerRow.stamps().isEmpty()) {
             return markerRow.delete() && delete();
         }
-        StoredState last = known.get();
+        StoredState last = known.state;
         StoredState placeholder =
                 initialStoredState(last.version() + 1, names.id(Stamps.nextNonce(NO_STAMP), definition.initial()));
         if (!endEntity(() -> store.replace(machine, key, last.stamp(), placeholder))) {
             return false;
         }
-        known.onRead(placeholder);
+        known.state = placeholder;
         store.afterTransaction(committed -> {
             if (committed) {
                 markerRow.delete();
@@ -373,14 +356,15 @@ final class SharedState<S, E> {
     }
 
     private boolean delete() {
-        String stamp = known.get().stamp();
+        String stamp = known.state.stamp();
         return stamp.isEmpty() || endEntity(() -> store.remove(machine, key, stamp));
     }
 
     private boolean endEntity(Callable<Boolean> write) {
-        boolean isWritten = call("removed", timeouts == null ? write : () -> timeouts.remove(key, known.get(), write));
+        boolean isWritten = call("removed", timeouts == null ? write : () -> timeouts.remove(key, known.state, write));
         if (isWritten) {
             known.onWritten(null);
+            known.state = initialStoredState(0, NO_STAMP);
         }
         return isWritten;
     }
@@ -392,7 +376,7 @@ final class SharedState<S, E> {
      */
     private void recover(Pending pending) throws Exception {
         S from = state();
-        S to = names.find(pending.to(), known.get().stamp());
+        S to = names.find(pending.to(), known.state.stamp());
         Transition<S, E> transition = definition.transitionsFrom(from).stream()
                 .filter(candidate ->
                         candidate.recovery() != null && candidate.to().equals(to))
@@ -431,7 +415,7 @@ final class SharedState<S, E> {
      */
     private void recoverMarker(SharedState<S, E> markerRow) throws Exception {
         Pending pending = pending();
-        if (known.get().pending() != null || pending == null || !pending.isExpired()) {
+        if (known.state.pending() != null || pending == null || !pending.isExpired()) {
             return;
         }
         if (write(withPending(null)).isWritten()) {
@@ -445,12 +429,11 @@ final class SharedState<S, E> {
 
     /** Writes the state and determines the outcome, even if the store did not respond. */
     private WriteOutcome write(StoredState next) {
-        Callable<Boolean> replace =
-                () -> store.replace(machine, key, known.get().stamp(), next);
+        Callable<Boolean> replace = () -> store.replace(machine, key, known.state.stamp(), next);
         Exception writeFailure = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                if (timeouts == null ? replace.call() : timeouts.write(key, known.get(), next, replace)) {
+                if (timeouts == null ? replace.call() : timeouts.write(key, known.state, next, replace)) {
                     known.onWritten(next);
                     return WriteOutcome.WRITTEN;
                 }
@@ -470,9 +453,9 @@ final class SharedState<S, E> {
      * previous stamp.
      */
     private WriteOutcome invalidateUnconfirmedWrite(StoredState unconfirmedState, @Nullable Exception writeFailure) {
-        StoredState current = withPending(known.get().pending());
+        StoredState current = withPending(known.state.pending());
         try {
-            if (!store.replace(machine, key, known.get().stamp(), current)) {
+            if (!store.replace(machine, key, known.state.stamp(), current)) {
                 return resolveOutcome(unconfirmedState);
             }
             known.onWritten(current);
@@ -518,7 +501,7 @@ final class SharedState<S, E> {
             known.onWritten(stored);
             return WriteOutcome.WRITTEN;
         }
-        boolean isRemoved = !Stamps.isSameEntity(known.get().stamp(), stored == null ? NO_STAMP : stored.stamp());
+        boolean isRemoved = !Stamps.isSameEntity(known.state.stamp(), stored == null ? NO_STAMP : stored.stamp());
         return isRemoved || stored != null && stored.version() > next.version()
                 ? new WriteOutcome(
                         TransitionStatus.UNKNOWN,
@@ -528,23 +511,21 @@ final class SharedState<S, E> {
 
     private boolean isResultOf(StoredState write, StoredState stored) {
         return stored.stamp().equals(write.stamp())
-                || stored.transition().equals(write.transition())
-                        && write.version() > known.get().version();
+                || stored.transition().equals(write.transition()) && write.version() > known.state.version();
     }
 
     private StoredState withPending(@Nullable Pending change) {
-        return withPending(
-                change, StateNames.idForSameState(nextNonce(), known.get().stamp()));
+        return withPending(change, StateNames.idForSameState(nextNonce(), known.state.stamp()));
     }
 
     private StoredState withPending(@Nullable Pending change, String stamp) {
         return new StoredState(
-                known.get().state(),
-                known.get().version(),
+                known.state.state(),
+                known.state.version(),
                 token(),
-                known.get().transition(),
+                known.state.transition(),
                 stamp,
-                known.get().definition(),
+                known.state.definition(),
                 change);
     }
 
@@ -553,6 +534,6 @@ final class SharedState<S, E> {
     }
 
     private String nextNonce() {
-        return Stamps.nextNonce(known.get().stamp());
+        return Stamps.nextNonce(known.state.stamp());
     }
 }

@@ -45,12 +45,12 @@ public final class SharedStates {
     private final SharedStateStore store;
     private final StateTimers.Factory timers;
     private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
-    private final SharedWatchers watchers = new SharedWatchers();
-    private final SharedEntity.Registry entities = new SharedEntity.Registry();
+    final SharedWatchers watchers = new SharedWatchers();
+    final SharedEntity.Registry entities = new SharedEntity.Registry();
     private final Mutex registrationLock = new Mutex();
 
     /** The definitions of other instances that have already been reported. */
-    private final WarningLimit warnings = new WarningLimit();
+    final WarningLimit warnings = new WarningLimit();
 
     public SharedStates(StateManagers managers, SharedStateStore store) {
         this(managers, store, (name, definition, handler) -> {
@@ -100,8 +100,8 @@ public final class SharedStates {
         SharedState<S, E> shared = createState(definition, key, null);
         for (int attempt = 1; ; attempt++) {
             StateMachine<S, E> machine = load(definition, shared);
-            boolean isStarted = Stamps.hasBegun(shared.known.get())
-                    && shared.known.get().definition().equals(definition.digest());
+            boolean isStarted = Stamps.hasBegun(shared.known.state)
+                    && shared.known.state.definition().equals(definition.digest());
             WriteOutcome outcome =
                     isStarted || definition.timeoutsIn(machine.state()).isEmpty()
                             ? WriteOutcome.WRITTEN
@@ -132,12 +132,12 @@ public final class SharedStates {
         SharedState<S, E> shared = createState(definition, key, null);
         Turn running = shared.entity.findRunning();
         if (running != null) {
-            String name = shared.name();
             running.defer(new Turn.Deferred(
-                    name,
+                    shared.name(),
                     "its removal",
                     () -> remove(shared, running),
-                    cycle -> StateLog.dropped(name, "its removal", cycle)));
+                    shared::isInTransaction,
+                    cause -> StateLog.dropped(shared.name(), "its removal", cause)));
             return;
         }
         try (Turn turn = takeTurn(shared)) {
@@ -168,7 +168,7 @@ public final class SharedStates {
         SharedState<S, E> shared = createState(definition, key, lease);
         StateMachine<S, E> machine = load(definition, shared);
         if (definition.hasTimeouts()
-                && !Stamps.hasBegun(shared.known.get())
+                && !Stamps.hasBegun(shared.known.state)
                 && !definition.timeoutsIn(machine.state()).isEmpty()) {
             throw new SharedStateException(
                     shared.name()
@@ -184,8 +184,7 @@ public final class SharedStates {
         }
         registerTimeouts(definition);
         SharedEntity.Id id = managers.settings.entityId(definition, key);
-        return new SharedState<>(
-                warnings::once, watchers, entities, id, store, definition, lease, timeoutsOf(definition));
+        return new SharedState<>(this, id, store, definition, lease, timeoutsOf(definition));
     }
 
     private <S, E> StateMachine<S, E> load(StateDefinition<S, E> definition, SharedState<S, E> shared) {
@@ -228,7 +227,7 @@ public final class SharedStates {
         SharedState<S, E> shared = createState(definition, timeout.key(), null);
         try (Turn turn = takeTurn(shared)) {
             StateMachine<S, E> machine = load(definition, shared);
-            StoredState stay = shared.known.get();
+            StoredState stay = shared.known.state;
             if (timeouts.isObsolete(timeout, stay, shared.entity.id.tenant())) {
                 return;
             }

@@ -38,14 +38,14 @@ final class StateLog implements StateObserver {
         }
     }
 
-    static void dropped(String name, Object request, @Nullable Throwable cycle) {
-        if (cycle == null) {
+    static void dropped(String name, Object request, @Nullable Throwable cause) {
+        if (cause == null) {
             log.info(
                     "{}: the deferred request for {} is dropped, because a transition before it has failed.",
                     name,
                     request);
         } else {
-            log.warn("{}: the deferred request for {} is dropped.", name, request, cycle);
+            log.warn("{}: the deferred request for {} has failed.", name, request, cause);
         }
     }
 
@@ -64,7 +64,7 @@ final class StateLog implements StateObserver {
     @Override
     public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
         log.error(
-                "{}: a listener failed. The state change stands, and the other listeners are still notified.",
+                "{}: a listener or a deferred request failed. The state change stands, and all listeners are notified.",
                 manager.name(),
                 failure);
     }

@@ -105,7 +105,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     public Subscription watch(StateListener<S> listener) {
         // The lock identifies this handle without keeping it in memory
         Runnable unshare =
-                shared == null ? () -> {} : shared.watchers.add(entity(), lock, definition.states(), listener);
+                shared == null ? () -> {} : shared.owner.watchers.add(entity(), lock, definition.states(), listener);
         listeners.add(listener);
         return () -> {
             unshare.run();
@@ -187,7 +187,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         Turn turn = turns.findRunning();
         if (turn != null) {
             turn.defer(new Turn.Deferred(
-                    name, request, () -> runDeferred(request, turn), cycle -> reject(request, cycle)));
+                    name,
+                    request,
+                    () -> runDeferred(request, turn),
+                    () -> shared != null && shared.isInTransaction(),
+                    cause -> reject(request, cause)));
         }
         return turn != null;
     }
@@ -205,10 +209,10 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         }
     }
 
-    private void reject(TransitionRequest<S, E> request, @Nullable Throwable cycle) {
-        request.complete(result(TransitionStatus.REJECTED, null, cycle));
-        if (cycle != null) {
-            settings.observers().tell(observer -> observer.listenerFailed(this, cycle));
+    private void reject(TransitionRequest<S, E> request, @Nullable Throwable cause) {
+        request.complete(result(TransitionStatus.REJECTED, null, cause));
+        if (cause != null) {
+            settings.observers().tell(observer -> observer.listenerFailed(this, cause));
         } else if (!request.hasReceiver()) {
             StateLog.dropped(name, request, null);
         }
@@ -336,7 +340,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         settings.observers().tell(observer -> observer.changed(this, transitionRecord));
         List<StateListener<S>> recipients = new ArrayList<>(listeners);
         if (shared != null) {
-            recipients.addAll(shared.watchers.ofOtherHandles(entity(), lock));
+            recipients.addAll(shared.owner.watchers.ofOtherHandles(entity(), lock));
         }
         for (StateListener<S> listener : recipients) {
             try {

@@ -12,6 +12,7 @@ import io.coordination.jdbc.internal.schema.TableSet;
 import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import io.coordination.jdbc.internal.transaction.Substitute;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import io.coordination.state.StoredState.Pending;
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.SqlParameterValue;
 
@@ -41,6 +44,9 @@ import org.springframework.jdbc.core.SqlParameterValue;
  */
 public final class JdbcStateStore implements SharedStateStore {
 
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.state");
+
+    private final WarningLimit warning = new WarningLimit();
     private final CallersTransaction transaction;
     private final StateTable table;
 
@@ -219,6 +225,11 @@ public final class JdbcStateStore implements SharedStateStore {
                     ignoresTransactions ? null : (joined == null ? transaction : joined.transaction()).find();
             if (open != null) {
                 open.refuseReplay();
+            } else if (application != null && application.transaction().isActive() && warning.once()) {
+                log.warn(
+                        "A shared state changes in a transaction, but is stored in another database, so a rollback will not undo the change."
+                                + " To avoid that, stop all instances, and move the table {} with its rows to the application's database. This is logged once.",
+                        table.name());
             }
             return run(statement) == 1;
         } catch (DataAccessException e) {

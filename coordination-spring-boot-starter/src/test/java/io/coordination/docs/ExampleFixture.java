@@ -11,6 +11,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.state.SharedStates;
+import io.coordination.state.StateManagers;
 import io.coordination.timer.Timers;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +57,9 @@ public abstract class ExampleFixture {
     protected SharedStates shared;
 
     @Autowired
+    protected StateManagers managers;
+
+    @Autowired
     protected Timers timers;
 
     @Autowired
@@ -87,11 +91,13 @@ public abstract class ExampleFixture {
     public enum Status {
         RESERVED,
         PAID,
-        EXPIRED
+        EXPIRED,
+        SHIPPED
     }
 
     public enum Event {
-        PAY
+        PAY,
+        SHIP
     }
 
     /** The business logic of the application. Records the calls that examples make. */
@@ -120,6 +126,14 @@ public abstract class ExampleFixture {
 
         public boolean expire() {
             return calls.add("expire");
+        }
+
+        public boolean accepts(String id) {
+            return calls.add("accepts " + id);
+        }
+
+        public Receipt charge(String id, UUID paymentId) {
+            return charge(Long.parseLong(id), paymentId);
         }
 
         public boolean accepts(Order order) {

@@ -226,6 +226,19 @@ class SharedStatesInTransactionsTests {
     }
 
     @Test
+    void oldHandleOfAnotherInstanceLeavesNoRowAfterARemoval() throws Exception {
+        use(RealDatabase.H2.dataSource());
+        fire("pay");
+        var old = new SharedStates(managers, new JdbcStateStore(RealDatabase.H2.dataSource())).of(order, key);
+        states.remove(order, key);
+
+        transaction.executeWithoutResult(status -> assertThatNoException()
+                .isThrownBy(() -> assertThat(old.fire("ship").status()).isEqualTo(TransitionStatus.CONFLICT)));
+
+        assertThat(rows()).isEmpty();
+    }
+
+    @Test
     void handleSurvivesTheRollbackToASavepoint() {
         use(RealDatabase.H2.dataSource());
         AtomicStateManager<String, String> handle = order();

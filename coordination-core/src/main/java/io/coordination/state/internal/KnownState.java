@@ -9,7 +9,7 @@ public final class KnownState {
 
     private final SharedEntity entity;
     private final SharedStateStore store;
-    private volatile StoredState state;
+    public volatile StoredState state;
 
     /** The number of the entity's changes that the state includes. */
     private volatile long seenChanges;
@@ -25,10 +25,6 @@ public final class KnownState {
         this.store = store;
         this.state = initial;
         this.seenChanges = entity.changes.get();
-    }
-
-    public StoredState get() {
-        return state;
     }
 
     /** Runs the load if another handle may have changed the entity. Returns whether it did. */

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,16 @@ public final class Turn implements AutoCloseable {
     /** The maximum number of transitions that may follow from one request. More are treated as a cycle. */
     private static final int MAX_CHAINED_TRANSITIONS = 100;
 
-    /** @param reject is called instead of the work, with an exception for a cycle, and otherwise with null */
-    public record Deferred(String entity, Object request, Runnable work, Consumer<@Nullable Throwable> reject) {}
+    /**
+     * @param isInTransaction whether a failure of the work must reach the caller, whose transaction it may have broken
+     * @param reject gets any other failure, or null if the request is dropped because of an earlier one
+     */
+    public record Deferred(
+            String entity,
+            Object request,
+            Runnable work,
+            BooleanSupplier isInTransaction,
+            Consumer<@Nullable Throwable> reject) {}
 
     private final Runnable release;
     private final AtomicInteger holds = new AtomicInteger();
@@ -100,29 +109,31 @@ public final class Turn implements AutoCloseable {
 
     /** Runs the deferred requests, ahead of any waiting threads. Returns whether there were any. */
     public boolean runDeferred() {
-        int count = 0;
-        for (; !deferred.isEmpty() && count < MAX_CHAINED_TRANSITIONS; count++) {
-            try {
-                run(deferred.remove().work);
-            } catch (RuntimeException failure) {
-                run(() -> dropAfter(0));
-                throw failure;
+        boolean hasAny = !deferred.isEmpty();
+        // The callback of a rejected request may add another request
+        run(() -> {
+            for (int count = 0; !deferred.isEmpty(); count++) {
+                runNext(deferred.remove(), count);
             }
-        }
-        if (!deferred.isEmpty()) {
-            run(this::breakCycle);
-        }
-        return count > 0;
+        });
+        return hasAny;
     }
 
-    private void breakCycle() {
-        Deferred next = deferred.element();
-        Throwable cycle = new IllegalStateException("In " + next.entity + ", " + MAX_CHAINED_TRANSITIONS
-                + " transitions have followed from one request, each requested by the previous transition."
-                + " The next would be " + next.request + ". This is treated as a cycle and stopped.");
-        // The callback of a rejected request may add another request
-        while (!deferred.isEmpty()) {
-            deferred.remove().reject.accept(cycle);
+    private void runNext(Deferred next, int count) {
+        if (count >= MAX_CHAINED_TRANSITIONS) {
+            next.reject.accept(new IllegalStateException("In " + next.entity + ", " + MAX_CHAINED_TRANSITIONS
+                    + " transitions have followed from one request, each requested by the previous transition."
+                    + " The next would be " + next.request + ". This is treated as a cycle and stopped."));
+            return;
+        }
+        try {
+            next.work.run();
+        } catch (RuntimeException failure) {
+            if (next.isInTransaction.getAsBoolean()) {
+                dropAfter(0);
+                throw failure;
+            }
+            next.reject.accept(failure);
         }
     }
 

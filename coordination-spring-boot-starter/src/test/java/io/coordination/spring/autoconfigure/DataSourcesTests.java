@@ -19,10 +19,13 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;
@@ -124,6 +127,18 @@ class DataSourcesTests {
                         .of(ORDER, "17")
                         .state())
                 .isEqualTo("paid"));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void stateInTheLockDatabaseWarnsThatItSurvivesARollback(CapturedOutput output) {
+        new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(lockDataSource);
+
+        contextRunner.run(applicationContext -> new TransactionTemplate(
+                        applicationContext.getBean(PlatformTransactionManager.class))
+                .executeWithoutResult(status -> pay(applicationContext.getBean(SharedStates.class))));
+
+        assertThat(output).containsOnlyOnce("move the table coordination_state with its rows");
     }
 
     @Test

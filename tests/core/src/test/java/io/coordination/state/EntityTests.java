@@ -125,6 +125,17 @@ class EntityTests {
     }
 
     @Test
+    void deferredRemovalThatFailsLeavesTheResultOfTheTransition() throws Exception {
+        AtomicStateManager<String, String> handle = open("1");
+        var unused = handle.watch((from, to) -> {
+            here.remove(order, "1");
+            store.isUnavailable = true;
+        });
+
+        assertThat(handle.fire("pay").status()).isEqualTo(TransitionStatus.COMMITTED);
+    }
+
+    @Test
     void requestOfARollbackRunsAndThatOfItsActionDoesNot() throws Exception {
         AtomicStateManager<String, String> handle = open("1");
         duringNextPayment.set(context -> {

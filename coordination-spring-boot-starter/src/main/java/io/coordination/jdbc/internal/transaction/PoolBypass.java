@@ -153,8 +153,8 @@ public final class PoolBypass implements Connections {
         }
         if (warning.once()) {
             log.warn("A thread that holds a connection must wait for a second one of a full pool, because no other"
-                    + " connection is known to lead to the same table. Such threads can block each other. Make this"
-                    + " call inside a transaction. If all tenants share one table of states, name its schema in"
+                    + " connection is known to lead to the same table. Such threads can block each other. Enlarge the"
+                    + " pool, or make this call inside a transaction. If all tenants share one table of states, name its schema in"
                     + " coordination.jdbc.state-table. This is logged once.");
         }
         return Optional.empty();
