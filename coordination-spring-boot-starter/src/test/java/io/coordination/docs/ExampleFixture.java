@@ -132,7 +132,7 @@ public abstract class ExampleFixture {
             return calls.add("accepts " + id);
         }
 
-        public Receipt charge(String id, UUID paymentId) {
+        public Receipt charge(String id, Object paymentId) {
             return charge(Long.parseLong(id), paymentId);
         }
 

@@ -184,6 +184,7 @@ class AtomicStateManagerTests {
 
     @Test
     void timeoutIsReportedBeforeRollbackCompletes() throws Exception {
+        CountDownLatch interrupted = new CountDownLatch(1);
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicStateManager<String, String> machine = start(transition -> transition
@@ -198,6 +199,7 @@ class AtomicStateManagerTests {
                                     return;
                                 } catch (InterruptedException ignored) {
                                     log.add("interrupted");
+                                    interrupted.countDown();
                                 }
                             }
                         },
@@ -211,6 +213,7 @@ class AtomicStateManagerTests {
         time.advance(Duration.ofNanos(1));
 
         assertThat(timedOut.get().status()).isEqualTo(TransitionStatus.TIMED_OUT);
+        interrupted.await();
         assertThat(next).isNotDone();
         release.countDown();
         assertThat(next.get().status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
