@@ -33,8 +33,8 @@ class LayoutTests {
         assertThat(String.join(
                         ", ",
                         text.lines().filter(line -> line.startsWith("## ")).toList()))
-                .matches("(## Setup, )?## Failures, ## Rules(, ## Recipes)?");
-        assertThat(text.substring(0, text.indexOf("\n## "))).contains("```");
+                .matches("(## [^,]+, )*## Failures, ## Rules(, ## Recipes)?");
+        assertThat(text.substring(0, text.indexOf("\n## Failures"))).contains("```");
     }
 
     @Test

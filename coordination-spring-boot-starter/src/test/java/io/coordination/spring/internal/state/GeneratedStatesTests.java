@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Compares generated programs with a model. The property {@code walk.seeds} sets the number of programs. */
+/** Compares generated programs with a model. The property {@code state.programs} sets the number of programs. */
 @Tag("integration")
 @Timeout(600)
 class GeneratedStatesTests {
@@ -55,7 +55,7 @@ class GeneratedStatesTests {
         JdbcTransactionManager manager = new JdbcTransactionManager(pool);
         manager.addListener(new EndedTransactions());
         Set<String> lines = new HashSet<>();
-        for (int seed = 0; seed < Integer.getInteger("walk.seeds", programs); seed++) {
+        for (int seed = 0; seed < Integer.getInteger("state.programs", programs); seed++) {
             Program program = Program.generate(seed);
 
             List<String> trace = new Execution(program, store, new TransactionTemplate(manager)).run();
