@@ -1,6 +1,7 @@
 package io.coordination.state;
 
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.state.internal.RequestFuture;
 import io.coordination.state.internal.SharedEntity;
 import io.coordination.state.internal.Turn;
 import io.coordination.state.internal.TurnQueue;
@@ -151,7 +152,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private CompletableFuture<TransitionResult<S>> runAsync(@Nullable E event, @Nullable S state) {
-        CompletableFuture<TransitionResult<S>> result = new CompletableFuture<>();
+        CompletableFuture<TransitionResult<S>> result = new RequestFuture<>(turns);
         TransitionRequest<S, E> request = new TransitionRequest<>(event, state, result);
         if (!tryDefer(request)) {
             settings.runOnWorker(() -> result.complete(run(request)), result::completeExceptionally);

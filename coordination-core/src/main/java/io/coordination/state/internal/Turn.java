@@ -77,14 +77,21 @@ public final class Turn implements AutoCloseable {
         CompletableFuture<Runnable> slot = new CompletableFuture<>();
         notifications.add(slot);
         enter();
-        afterTransaction.accept(committed -> {
-            slot.complete(committed ? notification : () -> {});
-            try (Turn kept = this) {
-                while (!notifications.isEmpty() && notifications.element().isDone()) {
-                    kept.run(notifications.remove().join());
+        Consumer<Boolean> end = committed -> {
+            if (slot.complete(committed ? notification : () -> {})) {
+                try (Turn kept = this) {
+                    while (!notifications.isEmpty() && notifications.element().isDone()) {
+                        kept.run(notifications.remove().join());
+                    }
                 }
             }
-        });
+        };
+        try {
+            afterTransaction.accept(end);
+        } catch (RuntimeException brokenTransaction) {
+            end.accept(false);
+            throw brokenTransaction;
+        }
     }
 
     public void defer(Deferred next) {

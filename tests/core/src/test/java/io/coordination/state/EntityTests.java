@@ -136,6 +136,17 @@ class EntityTests {
     }
 
     @Test
+    void waitForAFollowUpIsRefusedInsteadOfHanging() throws Exception {
+        AtomicStateManager<String, String> handle = open("1");
+        duringNextPayment.set(context -> here.of(order, "1")
+                .fireAsync("ship")
+                .thenApply(TransitionResult::status)
+                .join());
+
+        assertThat(handle.fire("pay").cause()).hasMessageContaining("must not wait for a request to its own entity");
+    }
+
+    @Test
     void requestOfARollbackRunsAndThatOfItsActionDoesNot() throws Exception {
         AtomicStateManager<String, String> handle = open("1");
         duringNextPayment.set(context -> {
