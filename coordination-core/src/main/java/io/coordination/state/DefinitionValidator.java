@@ -50,10 +50,9 @@ final class DefinitionValidator {
         });
         allTransitions.keySet().stream()
                 .filter(state -> !reachableStates.contains(state))
-                .forEach(
-                        state -> problems.add(
-                                state + " is never reached from " + initial
-                                        + ". Add a transition, or remove it. If stored entities may still be in it, declare it with legacyStates."));
+                .forEach(state -> problems.add(state + " is never reached from " + initial
+                        + ". Add a transition, or remove it."
+                        + " If stored entities may still be in it, declare it with legacyStates."));
         return problems;
     }
 

@@ -4,6 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.state.StoredState.Pending;
 import io.coordination.state.Transition.Recovery;
 import io.coordination.state.internal.KnownState;
@@ -35,7 +36,10 @@ final class SharedState<S, E> {
     /** Appended to the definition name to form the name of the {@link #marker} row. */
     private static final String MARKER_SUFFIX = ", begun";
 
-    final SharedStates owner;
+    /** The definitions of other instances that have already been reported. */
+    private final WarningLimit warnings;
+
+    final SharedWatchers watchers;
     private final SharedStateStore store;
     private final StateDefinition<S, E> definition;
     private final StateNames<S> names;
@@ -59,13 +63,16 @@ final class SharedState<S, E> {
     private @Nullable RuntimeException failure;
 
     SharedState(
-            SharedStates owner,
+            WarningLimit warnings,
+            SharedWatchers watchers,
+            SharedEntity.Registry entities,
             SharedEntity.Id id,
             SharedStateStore store,
             StateDefinition<S, E> definition,
             @Nullable Lease lease,
             @Nullable StateTimeouts<S, E> timeouts) {
-        this.owner = owner;
+        this.warnings = warnings;
+        this.watchers = watchers;
         this.store = store;
         this.definition = definition;
         this.names = definition.stateNames();
@@ -73,13 +80,13 @@ final class SharedState<S, E> {
         this.key = Objects.requireNonNull(id.key(), "key");
         this.lease = lease;
         this.timeouts = timeouts;
-        this.entity = owner.entities.get(id);
+        this.entity = entities.get(id);
         this.known = new KnownState(entity, store, initialStoredState(0, NO_STAMP));
         SharedStateStore outside = store.outsideOfTransactions();
         SharedEntity.Id markerId = new SharedEntity.Id(machine + MARKER_SUFFIX, key, id.tenant());
         this.marker = outside == store || !definition.hasRecoveries()
                 ? null
-                : new SharedState<>(owner, markerId, outside, definition, lease, null);
+                : new SharedState<>(warnings, watchers, entities, markerId, outside, definition, lease, null);
     }
 
     String name() {
@@ -167,7 +174,7 @@ final class SharedState<S, E> {
         if (stored == null) {
             return initialStoredState(0, NO_STAMP);
         }
-        if (!stored.definition().equals(definition.digest()) && owner.warnings.once(stored.definition())) {
+        if (!stored.definition().equals(definition.digest()) && warnings.once(stored.definition())) {
             log.warn(
                     "{} was last changed by an instance with another definition."
                             + " This is expected during an update; otherwise, incompatible instances are running"

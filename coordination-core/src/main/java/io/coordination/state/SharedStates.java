@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * {@link TransitionStatus#CONFLICT}. A request with no actions, or only repeatable actions, is retried from the new
  * state.
  *
- * <p>{@link AtomicStateManager#state()} is the state after this handle's latest request. All handles of an entity on this instance take turns, and defer the requests of actions and listeners. Other instances are not
- * notified of a change; send them a message if they need to know.
+ * <p>{@link AtomicStateManager#state()} is the state after this handle's latest request. All handles of an entity on
+ * this instance take turns, and defer the requests of actions and listeners. Other instances are not notified
+ * of a change; send them a message if they need to know.
  *
  * <p>If the store fails in the caller's transaction, its exception is thrown and the actions are undone. Roll back and
  * retry the whole transaction.
@@ -45,12 +46,12 @@ public final class SharedStates {
     private final SharedStateStore store;
     private final StateTimers.Factory timers;
     private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
-    final SharedWatchers watchers = new SharedWatchers();
-    final SharedEntity.Registry entities = new SharedEntity.Registry();
+    private final SharedWatchers watchers = new SharedWatchers();
+    private final SharedEntity.Registry entities = new SharedEntity.Registry();
     private final Mutex registrationLock = new Mutex();
 
     /** The definitions of other instances that have already been reported. */
-    final WarningLimit warnings = new WarningLimit();
+    private final WarningLimit warnings = new WarningLimit();
 
     public SharedStates(StateManagers managers, SharedStateStore store) {
         this(managers, store, (name, definition, handler) -> {
@@ -121,9 +122,9 @@ public final class SharedStates {
     }
 
     /**
-     * Deletes the stored state of an entity and its timeouts, in the caller's transaction if the store takes part in it.
-     * Does nothing if no state is stored. A handle that knew the entity gets {@link TransitionStatus#CONFLICT} for its
-     * next transition, and the key then stands for a new entity. A call from an action or a listener of the entity is deferred.
+     * Deletes the stored state of an entity and its timeouts, in the caller's transaction if the store joins it. Does
+     * nothing if no state is stored. A handle that knew the entity gets {@link TransitionStatus#CONFLICT} once, and the
+     * key then stands for a new entity. A call from an action or a listener of the entity is deferred.
      *
      * @throws SharedStateException if the store does not respond, the wait for the turn ends, or another instance has
      *     begun a transition that has a {@linkplain TransitionBuilder#recover recovery}
@@ -184,7 +185,7 @@ public final class SharedStates {
         }
         registerTimeouts(definition);
         SharedEntity.Id id = managers.settings.entityId(definition, key);
-        return new SharedState<>(this, id, store, definition, lease, timeoutsOf(definition));
+        return new SharedState<>(warnings, watchers, entities, id, store, definition, lease, timeoutsOf(definition));
     }
 
     private <S, E> StateMachine<S, E> load(StateDefinition<S, E> definition, SharedState<S, E> shared) {

@@ -30,7 +30,9 @@ final class StateLog implements StateObserver {
     static void deferredEnded(String name, Object request, TransitionResult<?> result) {
         if (!result.isDone() && result.status() != TransitionStatus.UNCHANGED) {
             log.warn(
-                    "{}: an action or a listener has requested {}, which ended with {}. Earlier transitions and the caller's transaction are not rolled back. To handle such a result, make the request with fireAsync or transitionToAsync.",
+                    "{}: an action or a listener has requested {}, which ended with {}. Earlier transitions and the"
+                            + " caller's transaction are not rolled back. To handle such a result, add a callback to"
+                            + " the future of fireAsync or transitionToAsync.",
                     name,
                     request,
                     result.status(),

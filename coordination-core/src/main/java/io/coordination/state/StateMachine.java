@@ -106,7 +106,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     public Subscription watch(StateListener<S> listener) {
         // The lock identifies this handle without keeping it in memory
         Runnable unshare =
-                shared == null ? () -> {} : shared.owner.watchers.add(entity(), lock, definition.states(), listener);
+                shared == null ? () -> {} : shared.watchers.add(entity(), lock, definition.states(), listener);
         listeners.add(listener);
         return () -> {
             unshare.run();
@@ -198,10 +198,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void runDeferred(TransitionRequest<S, E> request, Turn turn) {
+        boolean hasReceiver = request.hasReceiver();
         try {
             TransitionResult<S> result = lockAndExecute(request, turn);
             request.complete(result);
-            if (!request.hasReceiver()) {
+            if (!hasReceiver) {
                 StateLog.deferredEnded(name, request, result);
             }
         } catch (RuntimeException failure) {
@@ -211,12 +212,12 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void reject(TransitionRequest<S, E> request, @Nullable Throwable cause) {
-        request.complete(result(TransitionStatus.REJECTED, null, cause));
         if (cause != null) {
             settings.observers().tell(observer -> observer.listenerFailed(this, cause));
         } else if (!request.hasReceiver()) {
             StateLog.dropped(name, request, null);
         }
+        request.complete(result(TransitionStatus.REJECTED, null, cause));
     }
 
     private TransitionResult<S> lockAndExecute(TransitionRequest<S, E> request, Turn turn) {
@@ -341,7 +342,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         settings.observers().tell(observer -> observer.changed(this, transitionRecord));
         List<StateListener<S>> recipients = new ArrayList<>(listeners);
         if (shared != null) {
-            recipients.addAll(shared.owner.watchers.ofOtherHandles(entity(), lock));
+            recipients.addAll(shared.watchers.ofOtherHandles(entity(), lock));
         }
         for (StateListener<S> listener : recipients) {
             try {

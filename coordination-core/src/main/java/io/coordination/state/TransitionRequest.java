@@ -108,8 +108,9 @@ final class TransitionRequest<S, E> {
         return record;
     }
 
+    /** Whether a callback or a thread waits for the result. */
     boolean hasReceiver() {
-        return result != null;
+        return result != null && result.getNumberOfDependents() > 0;
     }
 
     void complete(TransitionResult<S> value) {

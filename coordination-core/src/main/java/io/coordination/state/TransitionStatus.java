@@ -31,7 +31,8 @@ public enum TransitionStatus {
      */
     REJECTED,
     /**
-     * The request was made by an action or a listener, and runs after the current transition. It is dropped if the action's transition fails. Its result is logged unless it is a success.
+     * The request was made by an action or a listener, and runs after the current transition. It is dropped if the
+     * action's transition fails. Its result is logged unless it is a success.
      */
     DEFERRED,
     /**

@@ -63,9 +63,13 @@ public final class JdbcStateStore implements SharedStateStore {
 
     /** A data source whose connections may or may not lead to the table. */
     private record OtherDataSource(CallersTransaction transaction, TableLocation location) {
-        boolean hasTransactionOnTable() {
+        boolean hasWritableTransaction() {
             ThreadTransaction open = transaction.find();
-            return open != null && !open.isReadOnly() && transaction.runInside(location::isReachedBy);
+            return open != null && !open.isReadOnly();
+        }
+
+        boolean hasTransactionOnTable() {
+            return hasWritableTransaction() && transaction.runInside(location::isReachedBy);
         }
     }
 
@@ -225,7 +229,7 @@ public final class JdbcStateStore implements SharedStateStore {
                     ignoresTransactions ? null : (joined == null ? transaction : joined.transaction()).find();
             if (open != null) {
                 open.refuseReplay();
-            } else if (application != null && application.transaction().isActive() && warning.once()) {
+            } else if (application != null && application.hasWritableTransaction() && warning.once()) {
                 log.warn(
                         "A shared state changes in a transaction, but is stored in another database, so a rollback will not undo the change."
                                 + " To avoid that, stop all instances, and move the table {} with its rows to the application's database. This is logged once.",

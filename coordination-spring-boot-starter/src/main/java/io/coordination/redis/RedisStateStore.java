@@ -17,7 +17,8 @@ import org.springframework.data.redis.core.ScanOptions;
 
 /**
  * Stores shared states in a single Redis deployment, with one script for each write. If Redis fails before it has
- * replicated or persisted a write, the write is lost; see {@link RedisLeaseStore}. States do not expire, so remove them when they are no longer needed.
+ * replicated or persisted a write, the write is lost; see {@link RedisLeaseStore}. States do not expire, so remove them
+ * when they are no longer needed.
  *
  * <p>Thread-safe. Calls block until Redis replies.
  */

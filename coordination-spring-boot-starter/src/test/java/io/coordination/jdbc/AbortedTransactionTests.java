@@ -205,12 +205,13 @@ class AbortedTransactionTests {
     }
 
     /**
-     * Increments the charge count, and verifies that a concurrent caller gets a conflict. The start of the actions is
+     * Increments the charge count, and verifies that another instance gets a conflict. The start of the actions is
      * already visible to it, as it would be after a crash.
      */
     private void chargeAndAssertConflict() {
+        SharedStates otherInstance = new SharedStates(managers, new JdbcStateStore(dataSource));
         chargeCount.incrementAndGet();
-        assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, runId), "reserve"))
+        assertThat(CompletableFuture.supplyAsync(() -> fire(otherInstance.of(order, runId), "reserve"))
                         .join()
                         .status())
                 .isEqualTo(TransitionStatus.CONFLICT);

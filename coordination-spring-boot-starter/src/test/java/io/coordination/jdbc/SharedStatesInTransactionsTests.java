@@ -258,14 +258,22 @@ class SharedStatesInTransactionsTests {
     @ExtendWith(OutputCaptureExtension.class)
     void failedFollowUpIsLoggedAndTheTransactionCommits(CapturedOutput output) {
         use(RealDatabase.H2.dataSource());
-        duringNextCharge.set(() -> fire("cancel"));
+        duringNextCharge.set(() -> {
+            fire("cancel");
+            var ignored = order().transitionToAsync("reserved");
+            var received = order().fireAsync("pay")
+                    .thenAccept(result -> log.add(result.status().name()));
+        });
 
         transaction.executeWithoutResult(status -> fire("pay"));
 
         assertThat(order().state()).isEqualTo("paid");
         assertThat(output)
                 .contains("order " + key
-                        + ": an action or a listener has requested event cancel, which ended with NOT_PERMITTED");
+                        + ": an action or a listener has requested event cancel, which ended with NOT_PERMITTED")
+                .contains("has requested state reserved")
+                .doesNotContain("has requested event pay");
+        assertThat(log).containsExactly("charge", "NOT_PERMITTED");
     }
 
     @Test

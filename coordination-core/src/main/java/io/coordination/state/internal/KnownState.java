@@ -1,5 +1,6 @@
 package io.coordination.state.internal;
 
+import io.coordination.runtime.RunningBody;
 import io.coordination.state.SharedStateStore;
 import io.coordination.state.StoredState;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class KnownState {
         String stamp = Stamps.hasBegun(stored) ? stored.stamp() : "";
         if (entity.hasUncommittedChange()) {
             store.afterTransaction(committed -> {
-                if (committed && state == stored) {
+                if (committed && state.equals(stored)) {
                     committedStamp = stamp;
                 }
             });
@@ -60,7 +61,7 @@ public final class KnownState {
     /** Tells the other handles of a write, or with null of the removal. */
     public void onWritten(@Nullable StoredState written) {
         entity.latestWrite = written;
-        entity.writer = Thread.currentThread();
+        entity.writer = RunningBody.thread();
         store.afterTransaction(committed -> {
             long before = entity.changes.getAndIncrement();
             seenChanges = committed && seenChanges == before ? before + 1 : -1;

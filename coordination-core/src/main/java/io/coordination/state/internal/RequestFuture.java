@@ -3,7 +3,7 @@ package io.coordination.state.internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** The result of an asynchronous request. Refuses a wait by the entity's own action or listener, which would never end. */
+/** The result of an asynchronous request. Refuses the endless wait of the entity's own action or listener. */
 public final class RequestFuture<T> extends CompletableFuture<T> {
 
     private final TurnQueue turns;

@@ -1,5 +1,6 @@
 package io.coordination.state.internal;
 
+import io.coordination.runtime.RunningBody;
 import io.coordination.state.StoredState;
 import java.lang.ref.WeakReference;
 import java.util.Map;
@@ -17,7 +18,7 @@ public final class SharedEntity extends TurnQueue {
     /** Keeps each entity for as long as it has a handle or a turn. */
     public static final class Registry {
 
-        private final Group group = new Group();
+        private final Group group = new Group(true);
         private final Map<Id, WeakReference<SharedEntity>> entities = new WeakHashMap<>();
 
         public SharedEntity get(Id id) {
@@ -53,6 +54,6 @@ public final class SharedEntity extends TurnQueue {
 
     /** Whether the calling thread has changed the entity in a transaction that is still open. */
     public boolean hasUncommittedChange() {
-        return writer == Thread.currentThread();
+        return RunningBody.thread().equals(writer);
     }
 }

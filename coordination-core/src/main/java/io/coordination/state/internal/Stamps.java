@@ -3,7 +3,7 @@ package io.coordination.state.internal;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.state.StoredState;
 
-/** The random part of the ids of writes. Its beginning is the same for all writes of an entity, until that is removed. */
+/** The random part of the ids of writes. Its beginning stays the same until the entity is removed. */
 public final class Stamps {
 
     /** Together with the digest of a state, an id is as long as in release 0.1. */

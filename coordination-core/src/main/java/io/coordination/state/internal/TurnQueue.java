@@ -1,7 +1,10 @@
 package io.coordination.state.internal;
 
 import io.coordination.Transactions;
+import io.coordination.runtime.RunningBody;
+import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.internal.Mutex;
+import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,19 +22,22 @@ import org.jspecify.annotations.Nullable;
  * <p>A caller of a shared state stops waiting if the holder of the turn may be waiting for it. The store then decides
  * between the two, as it does between instances.
  */
-public sealed class TurnQueue permits SharedEntity {
+public class TurnQueue {
+
+    /** Threads wait in real time, even if the machines have another clock. */
+    private static final TimeSource CLOCK = new SystemTimeSource();
 
     /** A turn that lasts this long may be blocked by a row that a waiter's transaction has locked. */
     private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
      * Queues whose callers may wait for each other. The lock guards all of them.
-     *
+     * @param isShared whether a store decides between callers that share a turn
      * @param overlapping the threads that share a turn. They wait for no other, because their rows may block each other
      */
-    record Group(Mutex lock, Map<Thread, Caller> waiting, Set<Thread> overlapping) {
-        Group() {
-            this(new Mutex(), new HashMap<>(), new HashSet<>());
+    record Group(boolean isShared, Mutex lock, Map<Thread, Caller> waiting, Set<Thread> overlapping) {
+        Group(boolean isShared) {
+            this(isShared, new Mutex(), new HashMap<>(), new HashSet<>());
         }
     }
 
@@ -47,7 +53,7 @@ public sealed class TurnQueue permits SharedEntity {
 
     /** Creates the queue of a machine in memory. */
     public TurnQueue() {
-        this(new Group());
+        this(new Group(false));
     }
 
     TurnQueue(Group group) {
@@ -60,16 +66,15 @@ public sealed class TurnQueue permits SharedEntity {
 
     /** Returns the calling thread's turn if it is inside a guard, an action or a listener of the entity. */
     public @Nullable Turn findRunning() {
-        Turn turn = group.lock.call(() -> turns.get(Thread.currentThread()));
+        Turn turn = group.lock.call(() -> turns.get(RunningBody.thread()));
         return turn != null && turn.isRunning() ? turn : null;
     }
 
-    /** Returns the turn, which the caller must close, or null if a limit is exceeded. A thread may enter its own turn. */
+    /** Returns the turn, which the caller must close, or null beyond a limit. A thread may enter its own turn. */
     public @Nullable Turn take(int maximumWaiting, Duration waitAtMost, Transactions transactions)
             throws InterruptedException {
-        Thread thread = Thread.currentThread();
-        Caller caller = new Caller(
-                thread, this, this instanceof SharedEntity && transactions.isActive(), group.lock.newCondition());
+        Thread thread = RunningBody.thread();
+        Caller caller = new Caller(thread, this, group.isShared && transactions.isActive(), group.lock.newCondition());
         group.lock.lockInterruptibly();
         try {
             if (!turns.containsKey(thread)) {
@@ -98,13 +103,13 @@ public sealed class TurnQueue permits SharedEntity {
     }
 
     private boolean await(Caller caller, Duration waitAtMost, Transactions transactions) throws InterruptedException {
-        long arrivedAt = System.nanoTime();
+        long arrivedAt = CLOCK.nanos();
         heldSince = callers.isEmpty() ? arrivedAt : heldSince;
         callers.add(caller);
         group.waiting.put(caller.thread, caller);
         try {
-            while (callers.peek() != caller && !group.overlapping.contains(caller.thread) && !closesCycle(caller)) {
-                long now = System.nanoTime();
+            while (!holds(caller) && !group.overlapping.contains(caller.thread) && !closesCycle(caller)) {
+                long now = CLOCK.nanos();
                 long untilStall = caller.hasTransaction ? heldSince + STALL_NANOS - now : Long.MAX_VALUE;
                 // A holder without a transaction may need the caller's connection
                 if (untilStall <= 0
@@ -123,7 +128,7 @@ public sealed class TurnQueue permits SharedEntity {
             throw failure;
         } finally {
             group.waiting.remove(caller.thread);
-            if (callers.peek() != caller) {
+            if (!holds(caller)) {
                 leave(caller);
             }
         }
@@ -133,15 +138,19 @@ public sealed class TurnQueue permits SharedEntity {
     private boolean closesCycle(Caller caller) {
         Caller holder = callers.element();
         Caller next = group.waiting.get(holder.thread);
-        return holder.thread == caller.thread
-                || next != null && next.queue.callers.element() != next && next.queue.closesCycle(caller);
+        return holder.thread.equals(caller.thread)
+                || next != null && !next.queue.holds(next) && next.queue.closesCycle(caller);
+    }
+
+    private boolean holds(Caller caller) {
+        return caller.equals(callers.peek());
     }
 
     private void leave(Caller caller) {
-        boolean wasHolder = callers.peek() == caller;
+        boolean wasHolder = holds(caller);
         callers.remove(caller);
         if (wasHolder && !callers.isEmpty()) {
-            heldSince = System.nanoTime();
+            heldSince = CLOCK.nanos();
             callers.element().wakeUp.signal();
         }
     }

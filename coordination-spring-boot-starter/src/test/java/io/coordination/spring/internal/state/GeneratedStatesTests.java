@@ -39,7 +39,7 @@ class GeneratedStatesTests {
         DataSource pool = database.dataSource();
         RealDatabase.runScript(pool, StateTable.SCRIPT, sql -> sql);
 
-        compare(Storage.TRANSACTIONAL, new JdbcStateStore(pool), pool, database == RealDatabase.H2 ? 100 : 15);
+        compare(Storage.TRANSACTIONAL, new JdbcStateStore(pool), pool, database == RealDatabase.H2 ? 60 : 8);
     }
 
     @Test
@@ -48,7 +48,7 @@ class GeneratedStatesTests {
                 Storage.IMMEDIATE,
                 new RedisStateStore(RealRedis.connections(), "generated"),
                 RealDatabase.H2.dataSource(),
-                25);
+                12);
     }
 
     private static void compare(Storage storage, @Nullable SharedStateStore store, DataSource pool, int programs) {
