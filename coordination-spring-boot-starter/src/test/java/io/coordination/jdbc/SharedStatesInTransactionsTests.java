@@ -218,6 +218,10 @@ class SharedStatesInTransactionsTests {
             states.remove(order, key);
             ship.run();
             states.remove(order, key);
+            // A crash before the commit must still find the shipment
+            assertThat(CompletableFuture.supplyAsync(this::rows, task -> new Thread(task).start())
+                            .join())
+                    .contains("order, begun");
         });
 
         assertThat(rows()).isEmpty();

@@ -63,7 +63,7 @@ class StateWalkTests {
                 new Mutation(
                         "transitions requested by failed actions are still executed",
                         ".* a transition requested by a failed action was executed.*",
-                        Mutant.of(TransitionAttempt.class, "turn.mark()", "() -> {}")),
+                        Mutant.of(TransitionAttempt.class, "turn.mark()", "new Thread()")),
                 new Mutation(
                         "the timeout is ignored",
                         ".* although the timeout had expired",

@@ -218,10 +218,9 @@ abstract class StateTimeoutCases {
                 .isFalse();
     }
 
-    @ParameterizedTest
-    @StoreSource(value = "POSTGRESQL", embeddedOnly = "POSTGRESQL")
-    void timeoutThatHasFiredIsDroppedWithItsEntity(Server server) {
-        use(shops.on(server));
+    @Test
+    void timeoutThatHasFiredIsDroppedWithItsEntity() {
+        use(shops.on(Server.POSTGRESQL));
         start();
         DURING_NEXT_ACTION.set(() -> onOtherThread(() -> {
             otherInstance().remove(definition, Long.toString(account));

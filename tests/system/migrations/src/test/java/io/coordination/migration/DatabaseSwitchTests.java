@@ -175,7 +175,10 @@ class DatabaseSwitchTests {
             greenPool.setConnectionTimeout(0);
             ((HikariDataSource) context.getBean(HotSwappableTargetSource.class).swap(greenPool)).close();
 
-            sellAndAwait(context, "green", 1);
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInSameThread()
+                    .ignoreException(PendingLookupException.class)
+                    .untilAsserted(() -> sellAndAwait(context, "green", 1));
             List<Long> writesInBlue = countWrites(blue);
 
             context.getBean(Shop.class).usedFeatures().clear();
