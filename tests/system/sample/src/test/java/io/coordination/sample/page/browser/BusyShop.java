@@ -98,6 +98,7 @@ final class BusyShop implements AutoCloseable {
                         "coordination.page.actions=true",
                         "coordination.page.slow=3s",
                         "coordination.operations.durable.retry-backoff=15m",
+                        "coordination.operations.queue-timeout=1h",
                         "coordination.messages.topics.payments.publish=durable")
                 .run("--spring.application.version=2.4.1");
     }
