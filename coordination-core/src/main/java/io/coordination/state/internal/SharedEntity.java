@@ -8,7 +8,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What all handles of an entity share on one instance: their turns, and the latest change. Thread-safe. */
+/** The queue and the latest change of an entity, which its handles on this instance share. Thread-safe. */
 public final class SharedEntity extends TurnQueue {
 
     /** @param tenant null if the application has no tenants */
