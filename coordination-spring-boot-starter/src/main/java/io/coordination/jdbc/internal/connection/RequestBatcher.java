@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestBatcher<T, R extends @Nullable Object> {
 
-    private record Request<T, R extends @Nullable Object>(T item, CompletableFuture<R> result) {}
+    /** A request that has waited for less than this outlives the failure of another's call, as the database may be back. */
+    private static final long SHORT_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private record Request<T, R extends @Nullable Object>(T item, CompletableFuture<R> result, long queuedAt) {}
 
     private final Executor executor;
     private final int maxBatchSize;
@@ -49,7 +52,7 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
     }
 
     private CompletableFuture<R> submit(T item) {
-        Request<T, R> request = new Request<>(item, new CompletableFuture<>());
+        Request<T, R> request = new Request<>(item, new CompletableFuture<>(), System.nanoTime());
         boolean shouldStart;
         synchronized (pendingRequests) {
             pendingRequests.add(request);
@@ -101,8 +104,10 @@ public final class RequestBatcher<T, R extends @Nullable Object> {
             // timeout.
             List<Request<T, R>> failedRequests = new ArrayList<>(batch);
             synchronized (pendingRequests) {
-                failedRequests.addAll(pendingRequests);
-                pendingRequests.clear();
+                while (!pendingRequests.isEmpty()
+                        && System.nanoTime() - pendingRequests.element().queuedAt() > SHORT_WAIT_NANOS) {
+                    failedRequests.add(pendingRequests.remove());
+                }
             }
             failedRequests.forEach(request -> request.result().completeExceptionally(failure));
         }
