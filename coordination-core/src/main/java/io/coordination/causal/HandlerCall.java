@@ -13,7 +13,6 @@ import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,10 @@ record HandlerCall(
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
-            T decoded = (T) (isForwarded ? envelope : reader.read(envelope.payload(), message.headers(), Map.of()));
+            T decoded = (T)
+                    (isForwarded
+                            ? envelope
+                            : reader.read(envelope.payload(), message.headers(), PayloadReader.Registered.UNKNOWN));
             if (decoded == null) {
                 return true;
             }

@@ -50,12 +50,13 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
         List<ListenerBacklog> backlogs = new ArrayList<>();
         Map<ListenerName, Long> deadLetterCounts =
                 topics.hasTables() ? store.deadLetters().counts() : Map.of();
-        for (TopicProgress progress : topics.queryProgress()) {
+        for (TopicProgress progress : topics.queryBacklogs()) {
+            Map<String, TopicProgress> byListener = progress.byListener();
             Cursor start = progress.cursor(Kind.START);
             for (Cursor cursor : progress.listeners().isEmpty() ? List.of(start) : progress.listeners()) {
                 long deadLetters =
                         deadLetterCounts.getOrDefault(new ListenerName(cursor.topic(), cursor.listener()), 0L);
-                backlogs.add(backlog(progress, cursor, deadLetters));
+                backlogs.add(backlog(byListener.getOrDefault(cursor.listener(), progress), cursor, deadLetters));
             }
         }
         backlogs.sort(Comparator.comparing(ListenerBacklog::topic).thenComparing(ListenerBacklog::listener));

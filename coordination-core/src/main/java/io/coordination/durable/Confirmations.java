@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -32,13 +33,16 @@ final class Confirmations {
 
     private final DurableContext context;
     private final Executor executor;
+    private final Consumer<String> onAwaited;
     private final SerialTask task;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
 
     /** The known positions, by key. Accessed only by the task. */
     private final Map<String, Long> positions = new HashMap<>();
 
-    Confirmations(DurableContext context, Executor executor) {
+    /** @param onAwaited receives the topic of a message that is not confirmed yet */
+    Confirmations(DurableContext context, Executor executor, Consumer<String> onAwaited) {
+        this.onAwaited = onAwaited;
         this.context = context;
         this.executor = executor;
         this.task = new SerialTask(
@@ -84,7 +88,8 @@ final class Confirmations {
         // A message that is no longer in the log has been handled
         unknownKeys.forEach(key -> positions.put(key, found.getOrDefault(key, -1L)));
         positions.values().removeIf(position -> position == 0);
-        Map<String, Long> handledPositions = context.store().cursors().queryProgress("", List.of()).stream()
+        List<String> topics = snapshot.stream().map(Waiter::topic).distinct().toList();
+        Map<String, Long> handledPositions = context.store().cursors().queryProgress(topics).stream()
                 .collect(Collectors.toMap(TopicProgress::topic, TopicProgress::positionHandledByAllInstances));
         List<Waiter> confirmed = snapshot.stream()
                 .filter(waiter -> positions.getOrDefault(waiter.key(), Long.MAX_VALUE)
@@ -95,6 +100,11 @@ final class Confirmations {
             // Use the executor, because code that depends on one stage may wait for another stage
             executor.execute(() -> waiter.stage().complete(waiter.id()));
         }
+        snapshot.stream()
+                .filter(waiters::contains)
+                .map(Waiter::topic)
+                .distinct()
+                .forEach(onAwaited);
         task.requestAfter(POLL_INTERVAL);
     }
 

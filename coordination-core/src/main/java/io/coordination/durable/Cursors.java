@@ -1,9 +1,12 @@
 package io.coordination.durable;
 
 import io.coordination.Internal;
+import io.coordination.durable.internal.Gap;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Records the listeners of a topic and the progress of each. A cursor is identified by its topic, listener and node id;
@@ -23,6 +26,13 @@ public interface Cursors {
      */
     List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners);
 
+    /** {@return a consistent snapshot of the progress of those of the given topics that exist} */
+    default List<TopicProgress> queryProgress(List<String> topics) {
+        return queryProgress("", List.of()).stream()
+                .filter(progress -> topics.contains(progress.topic()))
+                .toList();
+    }
+
     /**
      * Changes the cursors of a topic, creating the topic if necessary. Changes to one topic run sequentially.
      *
@@ -39,6 +49,21 @@ public interface Cursors {
 
     /** Advances the cursor of a listener on one instance, and the cursor of the listener as a whole. */
     void advance(ListenerName listener, String node, long position);
+
+    /**
+     * Like {@link #advance} for several listeners of one topic, but moves only the cursors that lie in the gap. A store should move none if the gap's last message is no longer at its position. This default does not check that.
+     */
+    default void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
+        nodeByListener.forEach((listener, node) -> change(
+                listener.topic(),
+                progress -> new Changes(
+                        Stream.of("", node)
+                                .flatMap(owner -> progress.find(listener.name(), owner).stream())
+                                .filter(cursor -> gap.includes(cursor.position()))
+                                .map(cursor -> cursor.withPosition(gap.to()))
+                                .toList(),
+                        List.of())));
+    }
 
     /** {@return the number of deliveries of a listener, and the commit time of the message at the given position} */
     Waiting deliveries(Cursor listener, long position);

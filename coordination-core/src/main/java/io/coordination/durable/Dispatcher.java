@@ -50,7 +50,7 @@ final class Dispatcher {
     private static final long HEAD_START_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final int MAX_PREFETCH = 128;
-    private static final int MIN_PAGE_SIZE = 8;
+    static final int MIN_PAGE_SIZE = 8;
     private static final int MAX_PAGE_SIZE = 256;
 
     /** A call of the listener, with the number of instances that have crashed during earlier calls for its message. */

@@ -4,9 +4,11 @@ import io.coordination.causal.Subscriber;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.Retention.Registration;
+import io.coordination.durable.internal.TopicScanner;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +43,7 @@ final class DurableTopic {
 
     final RegisteredTypes types;
     final RecentProgress recentProgress;
+    final TopicScanner scanner;
 
     private final DurableContext context;
     private final DurableStore store;
@@ -49,12 +53,14 @@ final class DurableTopic {
     private final SerialTask deleteTask;
 
     private volatile boolean isRegistered;
-    private volatile long deleteUpTo;
+
+    /** Tells {@link #deleteTask} the position up to which it may delete. */
+    private final AtomicReference<LongSupplier> deleteUpTo = new AtomicReference<>(() -> 0);
 
     /** Accessed only by {@link #sequenceTask}. */
     private long nextAssignmentAt = Long.MIN_VALUE;
 
-    DurableTopic(String name, DurableContext context, LogLinks links, Executor executor) {
+    DurableTopic(String name, DurableContext context, LogLinks links, Executor executor, Executor cleanupExecutor) {
         this.name = name;
         this.context = context;
         this.store = context.store();
@@ -62,12 +68,13 @@ final class DurableTopic {
         this.links = links;
         this.types = new RegisteredTypes(name, context);
         recentProgress = new RecentProgress(name, context);
+        scanner = new TopicScanner(name, context, executor);
         sequenceTask = new SerialTask(
                 "The topic \"" + name + "\"", this::assignPositions, executor, context.time(), context.scheduler());
         deleteTask = new SerialTask(
                 "The cleanup of the topic \"" + name + "\"",
                 this::deleteHandledMessages,
-                executor,
+                cleanupExecutor,
                 context.time(),
                 context.scheduler());
     }
@@ -87,6 +94,7 @@ final class DurableTopic {
         }
         for (LogListener listener : listeners) {
             if (listener instanceof SharedListener<?> shared
+                    && !scanner.follows(shared)
                     && shared.tryAssignPositionsAndPoll(PAGE_SIZE, count -> onAssigned(count, shared))) {
                 return;
             }
@@ -97,8 +105,8 @@ final class DurableTopic {
     /** @param polling the listener that needs no wake-up */
     private void onAssigned(int count, @Nullable LogListener polling) {
         if (count > 0) {
-            listeners.stream().filter(listener -> !listener.equals(polling)).forEach(LogListener::wake);
-            links.notifyOtherInstances(name);
+            wakeExcept(polling);
+            links.send(LogLinks.WAKE_UPS, name);
         }
         if (count == PAGE_SIZE) {
             sequenceTask.request();
@@ -107,13 +115,18 @@ final class DurableTopic {
         }
     }
 
-    void wake() {
-        listeners.forEach(LogListener::wake);
+    void wakeExcept(@Nullable LogListener polling) {
+        listeners.stream()
+                .filter(listener -> !listener.equals(polling) && !scanner.follows(listener))
+                .forEach(LogListener::wake);
+        scanner.requestScan();
     }
 
     private void deleteHandledMessages() {
-        if (store.log().deleteHandled(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
-            deleteTask.request();
+        long upTo = deleteUpTo.get().getAsLong();
+        if (upTo > 0 && store.log().deleteHandled(name, upTo, PAGE_SIZE) == PAGE_SIZE) {
+            deleteUpTo.set(() -> upTo);
+            deleteTask.requestAfter(Duration.ZERO);
         }
     }
 
@@ -125,21 +138,22 @@ final class DurableTopic {
         types.add(currentListeners.stream()
                 .map(listener -> listener.invoker().subscriber)
                 .toList());
-        AtomicReference<Cursor> head = new AtomicReference<>();
+        AtomicReference<TopicProgress> before = new AtomicReference<>();
         long requestedAt = context.time().nanos();
         List<Cursor> storedCursors = store.cursors()
                 .change(name, progress -> {
-                    head.set(progress.cursor(Kind.HEAD));
+                    before.set(progress);
                     recentProgress.update(progress, requestedAt);
                     return Retention.register(progress, nodeId, registrations);
                 })
                 .put();
+        TopicProgress progress = Objects.requireNonNull(before.get());
         for (int i = 0; i < currentListeners.size(); i++) {
             currentListeners
                     .get(i)
-                    .onRegistered(
-                            storedCursors.get(2 * i + 1), storedCursors.get(2 * i), Objects.requireNonNull(head.get()));
+                    .onRegistered(storedCursors.get(2 * i + 1), storedCursors.get(2 * i), progress.cursor(Kind.HEAD));
         }
+        checkListeners(progress.with(storedCursors, progress.cursors()));
         isRegistered = true;
         onCommit();
     }
@@ -151,40 +165,71 @@ final class DurableTopic {
      * @param instanceTimeout the time in microseconds after which an unresponsive instance is removed
      */
     void check(@Nullable TopicProgress progress, long instanceTimeout) {
-        if (progress == null
-                || !isRegistered
-                || listeners.stream()
-                        .anyMatch(listener -> !listener.isRegistered()
-                                || progress.find(listener.invoker().name.name(), nodeId)
-                                        .isEmpty())) {
+        if (progress == null || !isRegistered || !areListenersRegistered(progress)) {
             register();
             return;
         }
         if (progress.hasUnsequenced()) {
             onCommit();
         }
-        listeners.forEach(listener -> listener.invoker().unreadable.onHead(progress.head()));
-        listeners.forEach(listener -> listener.invoker().warnings.check(progress));
-        listeners.forEach(listener -> listener.check(progress));
-        deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
-        if (progress.first() <= deleteUpTo) {
+        checkListeners(progress);
+        if (progress.first() <= progress.start()
+                || !Retention.cleanUp(progress, instanceTimeout, Long.MAX_VALUE).equals(Changes.NONE)) {
+            deleteUpTo.set(() -> advanceStart(progress, instanceTimeout));
             deleteTask.request();
         }
     }
 
-    /**
-     * Advances the start position of the log past the handled messages. Returns the new start position, or 0 if it has
-     * not moved.
-     */
+    private boolean areListenersRegistered(TopicProgress progress) {
+        Set<String> stored = progress.cursors().stream()
+                .filter(cursor -> cursor.isInstance() && cursor.node().equals(nodeId))
+                .map(Cursor::listener)
+                .collect(Collectors.toSet());
+        return listeners.stream()
+                .allMatch(listener -> listener.isRegistered()
+                        && stored.contains(listener.name().name()));
+    }
+
+    /** Also finds the messages whose wake-up was lost. */
+    private void checkListeners(TopicProgress progress) {
+        Map<String, TopicProgress> byListener = progress.byListener();
+        boolean isScanDue = false;
+        for (LogListener listener : listeners) {
+            String listenerName = listener.name().name();
+            TopicProgress own = byListener.getOrDefault(listenerName, progress);
+            listener.invoker().unreadable.onHead(own.head());
+            listener.invoker().warnings.check(own);
+            listener.check(own);
+            long stored = own.positionOf(listenerName, listener.node());
+            if (!listener.invoker().hasWantedAll()
+                    && own.findPauseCursor(listenerName).isEmpty()) {
+                scanner.follow(listener, stored);
+                isScanDue |= stored < own.head();
+            } else if (scanner.release(listener) || stored < own.head()) {
+                listener.wake();
+            }
+        }
+        if (isScanDue) {
+            scanner.requestScanAndSave();
+        }
+    }
+
+    /** Advances the start position of the log past the handled messages. Returns the position up to which there are some. */
     private long advanceStart(TopicProgress snapshot, long instanceTimeout) {
         boolean hasMessagesWithoutListener = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
         long expiredUpTo = hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;
         if (Retention.cleanUp(snapshot, instanceTimeout, expiredUpTo).equals(Changes.NONE)) {
-            return 0;
+            return snapshot.first() <= snapshot.start() ? snapshot.start() : 0;
         }
+        // An outage since the snapshot must not evict the instances
         long start = store
                 .cursors()
-                .change(name, progress -> Retention.cleanUp(progress, instanceTimeout, expiredUpTo))
+                .change(
+                        name,
+                        progress -> Retention.cleanUp(
+                                progress,
+                                Math.max(instanceTimeout, instanceTimeout + progress.now() - snapshot.now()),
+                                expiredUpTo))
                 .put()
                 .stream()
                 .mapToLong(Cursor::position)
@@ -198,7 +243,7 @@ final class DurableTopic {
                     name,
                     context.retention());
         }
-        return start;
+        return Math.max(start, snapshot.start());
     }
 
     private long findLastExpiredPosition(TopicProgress progress) {
@@ -209,13 +254,14 @@ final class DurableTopic {
 
     /** Stops the topic's background tasks, but not its listeners. */
     void stop() {
-        Object unused = CompletableFuture.allOf(sequenceTask.stop(), deleteTask.stop());
+        Object unused = CompletableFuture.allOf(sequenceTask.stop(), scanner.task.stop(), deleteTask.stop());
     }
 
     /** Resumes after {@link #stop}, and resumes the paused listeners, which must then be registered again. */
     void resume() {
         isRegistered = false;
         sequenceTask.resume();
+        scanner.task.resume();
         deleteTask.resume();
         listeners.forEach(LogListener::resume);
     }
@@ -223,6 +269,8 @@ final class DurableTopic {
     /** Notifies the other instances that this instance has left. */
     void leave() {
         if (isRegistered && !listeners.isEmpty()) {
+            scanner.save();
+            listeners.forEach(scanner::release);
             Set<String> listenersToKeep = listeners.stream()
                     .map(listener -> listener.invoker().subscriber)
                     .filter(subscriber -> subscriber.options().inbox() != null)

@@ -11,10 +11,12 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
 import io.coordination.durable.RecentProgress.NotBegunException;
+import io.coordination.durable.internal.Gap;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +46,10 @@ final class InstanceListener<T> implements LogListener {
     /** Null until the listener is registered. */
     private volatile @Nullable StartPoint startPoint;
 
-    private volatile long position;
+    /** Ends with the last message that this listener has handled or passed. */
+    private final AtomicReference<Gap> done = new AtomicReference<>(new Gap(0, 0, null));
+
+    private volatile long savedPosition;
     private volatile long head;
     private volatile int failedAttempts;
     private volatile boolean isHandling;
@@ -56,12 +61,7 @@ final class InstanceListener<T> implements LogListener {
     private volatile long checkedPosition;
 
     // Accessed only by the task
-    private long savedPosition;
     private long savedAt;
-
-    /** The message at the position, or null if this listener has not read it. */
-    private @Nullable MessageId lastId;
-
     private long retryAt = Long.MIN_VALUE;
     private VectorClock clock = VectorClock.empty();
 
@@ -73,7 +73,7 @@ final class InstanceListener<T> implements LogListener {
      *     once per application
      * @param markUpTo messages up to this position may have crashed an earlier process
      */
-    private record StartPoint(ProcessId sender, long position, long deliveriesUpTo, long markUpTo) {}
+    private record StartPoint(ProcessId sender, long deliveriesUpTo, long markUpTo) {}
 
     InstanceListener(ListenerInvoker<T> invoker) {
         this.invoker = invoker;
@@ -100,17 +100,46 @@ final class InstanceListener<T> implements LogListener {
                 "topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
         StartPoint known = startPoint;
         if (known == null) {
-            position = instanceCursor.position();
+            savedPosition = instanceCursor.position();
+            done.set(new Gap(savedPosition, savedPosition, null));
             checkedPosition = 0;
             isLogReplaced = false;
             startPoint = new StartPoint(
                     sender,
-                    instanceCursor.position(),
                     listenerCursor.position(),
                     BacklogCrashes.lastMarkedPosition(instanceCursor.position(), headCursor.position()));
         } else if (!known.sender().equals(sender)) {
             isLogReplaced = true;
         }
+    }
+
+    @Override
+    public String node() {
+        return context.self().nodeId();
+    }
+
+    private long position() {
+        return done.get().to();
+    }
+
+    @Override
+    public void pass(Gap gap, LogEntry entry) {
+        done.updateAndGet(current -> current.endsAt(gap.to(), gap.lastKey()) ? Gap.after(entry) : current);
+    }
+
+    /** Only this listener's own task deletes the deliveries that are left. */
+    @Override
+    public boolean canSave(Gap gap) {
+        StartPoint known = startPoint;
+        return known != null && savedPosition >= known.deliveriesUpTo() && position() >= gap.to();
+    }
+
+    private void advance(Gap gap) {
+        done.updateAndGet(current -> gap.to() > current.to() ? gap : current);
+    }
+
+    @Override
+    public void wakeAfter(Gap gap) {
         wake();
     }
 
@@ -130,8 +159,9 @@ final class InstanceListener<T> implements LogListener {
         if (head < checkedPosition) {
             isLogReplaced = true;
         }
-        checkedPosition = position;
-        if (head > position || isLogReplaced) {
+        checkedPosition = position();
+        // The stored cursor is ahead if this instance was evicted
+        if (isLogReplaced || progress.positionOf(invoker.name.name(), node()) > checkedPosition) {
             wake();
         }
     }
@@ -141,7 +171,7 @@ final class InstanceListener<T> implements LogListener {
         if (currentStartPoint == null) {
             return;
         }
-        savedPosition = Math.max(savedPosition, currentStartPoint.position());
+
         try {
             boolean hasMore = true;
             while (hasMore && !isLogReplaced && !shouldDefer()) {
@@ -161,8 +191,6 @@ final class InstanceListener<T> implements LogListener {
                 "The log of the topic \"{}\" has lost messages or was replaced, as after a failover or a switch of the database. The listener \"{}\" continues at the position that this database has stored, and may receive messages again.",
                 invoker.name.topic(),
                 invoker.name.name());
-        lastId = null;
-        savedPosition = 0;
         failedAttempts = 0;
         startPoint = null;
     }
@@ -181,14 +209,13 @@ final class InstanceListener<T> implements LogListener {
         List<LogEntry> page = readAfterPosition(failedAttempts > 0 ? 1 : PAGE_SIZE);
         boolean hasMore = page.size() >= PAGE_SIZE || (failedAttempts > 0 && !page.isEmpty());
         for (LogEntry entry : page) {
-            if (entry.position() > position + 1) {
+            if (entry.position() > position() + 1) {
                 skipTo(entry.position() - 1, currentStartPoint);
             }
             if (shouldDefer() || isLogReplaced || (accepts(entry) && !handleUnlessCrashing(entry, currentStartPoint))) {
                 return true;
             }
-            position = entry.position();
-            lastId = entry.id();
+            advance(Gap.after(entry));
             failedAttempts = 0;
             if (context.time().nanos() - savedAt >= SAVE_INTERVAL_NANOS) {
                 saveCursor(currentStartPoint);
@@ -199,28 +226,30 @@ final class InstanceListener<T> implements LogListener {
 
     /** Includes the message at the position in the read, because its position may have been assigned again. */
     private List<LogEntry> readAfterPosition(int maximum) {
-        int overlap = lastId == null ? 0 : 1;
-        List<LogEntry> page = context.store().log().read(invoker.name.topic(), position - overlap, maximum + overlap);
-        return startsAtPosition(page) ? page.subList(1, page.size()) : page;
+        Gap last = done.get();
+        int overlap = last.lastKey() == null ? 0 : 1;
+        List<LogEntry> page = context.store().log().read(invoker.name.topic(), last.to() - overlap, maximum + overlap);
+        return startsAt(last, page) ? page.subList(1, page.size()) : page;
     }
 
     /** Also notices if another message has taken the position. */
-    private boolean startsAtPosition(List<LogEntry> page) {
-        boolean isAtPosition = !page.isEmpty() && page.get(0).position() == position;
-        if (isAtPosition && !page.get(0).id().equals(lastId)) {
+    private boolean startsAt(Gap last, List<LogEntry> page) {
+        boolean isAtPosition = !page.isEmpty() && page.get(0).position() == last.to();
+        if (isAtPosition && !last.endsAt(last.to(), page.get(0).key())) {
             isLogReplaced = true;
         }
         return isAtPosition;
     }
 
     /** In another log, the position would mark unknown messages as handled. */
-    private boolean isPositionInLog() {
-        return lastId != null
-                && startsAtPosition(context.store().log().read(invoker.name.topic(), position - 1, 1))
+    private boolean isInLog(Gap last) {
+        return last.lastKey() != null
+                && startsAt(last, context.store().log().read(invoker.name.topic(), last.to() - 1, 1))
                 && !isLogReplaced;
     }
 
     private void skipTo(long last, StartPoint currentStartPoint) {
+        long position = position();
         MessagesSkipped skipped = new MessagesSkipped(currentStartPoint.sender(), position + 1, last, true);
         log.warn(
                 "{} skips {} messages of topic {}. This instance was unresponsive for longer than"
@@ -229,8 +258,7 @@ final class InstanceListener<T> implements LogListener {
                 last - position,
                 invoker.name.topic());
         context.observers().tell(observer -> observer.skipped(skipped));
-        position = last;
-        lastId = null;
+        advance(new Gap(last, last, null));
         failedAttempts = 0;
     }
 
@@ -333,8 +361,9 @@ final class InstanceListener<T> implements LogListener {
     }
 
     private void saveCursor(StartPoint currentStartPoint) {
-        long currentPosition = position;
-        if (currentPosition > savedPosition && isPositionInLog()) {
+        Gap last = done.get();
+        long currentPosition = last.to();
+        if (currentPosition > savedPosition && isInLog(last)) {
             if (savedPosition < currentStartPoint.deliveriesUpTo()) {
                 context.store().deliveries().clear(invoker.name, currentPosition);
             }
@@ -348,7 +377,7 @@ final class InstanceListener<T> implements LogListener {
     public SubscriberProgress progress() {
         int attempt = failedAttempts + (isHandling ? 1 : 0);
         int running = attempt > 0 ? 1 : 0;
-        int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - position - running));
+        int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - position() - running));
         return new SubscriberProgress(invoker.name.name(), invoker.name.topic(), waiting, running, attempt);
     }
 
@@ -361,8 +390,6 @@ final class InstanceListener<T> implements LogListener {
     public void resume() {
         // The next registration determines where to continue, as for a new instance
         startPoint = null;
-        lastId = null;
-        savedPosition = 0;
         failedAttempts = 0;
         task.resume();
     }

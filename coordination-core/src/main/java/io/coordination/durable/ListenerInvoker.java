@@ -62,6 +62,8 @@ final class ListenerInvoker<T> {
     private final Set<RunningBody> runningHandlers = ConcurrentHashMap.newKeySet();
     private final WarningLimit warning = new WarningLimit();
     private final FailureLog failures = new FailureLog(log);
+    private volatile boolean hasWanted;
+    private volatile boolean hasSkipped;
 
     /**
      * @param topicTypes the payload types of all subscribers of the topic
@@ -104,12 +106,35 @@ final class ListenerInvoker<T> {
         }
     }
 
+    /** Whether an entry may be meant for this listener. Blocks. */
+    boolean wants(LogEntry entry) {
+        if (entry.redelivery() != null || !reader.hasOtherType(entry.headers())) {
+            return !isForAnotherListener(entry);
+        }
+        refreshTypesFor(entry);
+        try {
+            return read(entry, VectorClock.empty(), 1, null) != null;
+        } catch (Throwable unreadable) {
+            return true;
+        }
+    }
+
+    /** Whether this listener has had messages, and all were meant for it. Then it is faster to wake it without asking. */
+    boolean hasWantedAll() {
+        return hasWanted && !hasSkipped;
+    }
+
     /** Returns the message, or null if its type belongs to another listener. */
     @Nullable
     ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder orderToPrevious)
             throws Exception {
-        Object payload = reader.read(entry.payload(), entry.headers(), registeredTypes.typesByListener());
-        return payload == null ? null : toMessage(entry, payload, clock, attempt, orderToPrevious);
+        Object payload = reader.read(entry.payload(), entry.headers(), registeredTypes.of(name.name()));
+        if (payload == null) {
+            hasSkipped = true;
+            return null;
+        }
+        hasWanted = true;
+        return toMessage(entry, payload, clock, attempt, orderToPrevious);
     }
 
     /** Returns the message with null or zero in place of the parts of its payload that cannot be read. */

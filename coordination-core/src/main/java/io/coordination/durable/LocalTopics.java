@@ -41,6 +41,11 @@ final class LocalTopics {
     final Executor executor = Workers.onDemand("coordination-durable");
     final Map<String, DurableTopic> topicsByName = new ConcurrentSkipListMap<>();
 
+    // More threads would only wait for the few connections. Each topic or listener queues at most one task of a kind.
+    final Executor pollExecutor = Workers.atMost(4, Integer.MAX_VALUE, "coordination-durable-poll");
+    private final Executor logExecutor = Workers.atMost(4, Integer.MAX_VALUE, "coordination-durable-log");
+    private final Executor cleanupExecutor = Workers.atMost(1, Integer.MAX_VALUE, "coordination-durable-cleanup");
+
     private final SerialTask heartbeatTask;
     private volatile boolean needsReceivers;
 
@@ -63,26 +68,33 @@ final class LocalTopics {
         this.context = context;
         this.links = new LogLinks(channel);
         this.waivers = new WaiverExchange(context.self(), channel, context.time(), context.scheduler());
-        this.confirmations = new Confirmations(context, executor);
+        this.confirmations = new Confirmations(context, executor, topic -> {
+            onAwaited(topic);
+            links.send(LogLinks.AWAITED, topic);
+        });
         this.heartbeatTask = new SerialTask(
                 "The heartbeat of durable topics", this::heartbeat, executor, context.time(), context.scheduler());
         this.healthySince = context.time().nanos();
         this.lastHeartbeatAt = healthySince;
-        topics.forEach(topic -> topicsByName.put(topic, new DurableTopic(topic, context, links, executor)));
+        topics.forEach(topic -> topicsByName.put(topic, create(topic)));
         needsReceivers = mayHaveTables();
+    }
+
+    private DurableTopic create(String topic) {
+        return new DurableTopic(topic, context, links, logExecutor, cleanupExecutor);
     }
 
     /** Not in the constructor, because its caller may reject the tables and try again with the same channel. */
     void registerReceivers() {
         if (needsReceivers) {
-            links.registerReceiver(
-                    topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
+            links.receive(LogLinks.WAKE_UPS, topic -> find(topic).ifPresent(found -> found.wakeExcept(null)));
+            links.receive(LogLinks.AWAITED, this::onAwaited);
             waivers.registerReceiver();
         }
     }
 
     void add(String topic) {
-        topicsByName.computeIfAbsent(topic, name -> new DurableTopic(name, context, links, executor));
+        topicsByName.computeIfAbsent(topic, this::create);
         if (mayHaveTables() && isStarted) {
             heartbeatTask.request();
         }
@@ -148,6 +160,12 @@ final class LocalTopics {
                         .anyMatch(candidate -> candidate.invoker().name.equals(new ListenerName(topic, listener)));
     }
 
+    /** Like {@link #queryProgress}, but the listeners of this instance first pass the messages that they do not want. */
+    List<TopicProgress> queryBacklogs() {
+        topicsByName.values().forEach(topic -> topic.scanner.save());
+        return queryProgress();
+    }
+
     /** Returns the progress of all topics of the application. Blocks. */
     List<TopicProgress> queryProgress() {
         return hasTables() ? context.store().cursors().queryProgress("", List.of()) : List.of();
@@ -158,7 +176,15 @@ final class LocalTopics {
     }
 
     void onCommit(String topic) {
-        Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::onCommit);
+        find(topic).ifPresent(DurableTopic::onCommit);
+    }
+
+    private void onAwaited(String topic) {
+        find(topic).ifPresent(found -> found.scanner.requestScanAndSave());
+    }
+
+    private Optional<DurableTopic> find(String topic) {
+        return Optional.ofNullable(topicsByName.get(topic));
     }
 
     void announce() {
@@ -204,8 +230,8 @@ final class LocalTopics {
                         context.self().nodeId(),
                         allListeners().map(listener -> listener.invoker().name).toList())
                 .forEach(topicProgress -> progressByTopic.put(topicProgress.topic(), topicProgress));
-        progressByTopic.forEach((name, progress) -> Optional.ofNullable(topicsByName.get(name))
-                .ifPresent(topic -> onProgress(topic, progress, requestedAt)));
+        progressByTopic.forEach(
+                (name, progress) -> find(name).ifPresent(topic -> onProgress(topic, progress, requestedAt)));
         long evictionTimeoutMicros = evictionTimeoutMicros();
         topicsByName.values().forEach(topic -> topic.check(progressByTopic.get(topic.name), evictionTimeoutMicros));
         announce();

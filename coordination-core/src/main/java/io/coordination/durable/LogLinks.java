@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** Notifies other instances of new messages in the log. A lost wake-up only delays them until their next poll. */
 final class LogLinks {
 
-    private static final Destination WAKE_UPS = new Destination("durable-topics");
+    /** A topic has new messages. The presence of a receiver shows that an instance reads the log. */
+    static final Destination WAKE_UPS = new Destination("durable-topics");
+
+    /** A publisher waits until the listeners of a topic have handled or passed its message. */
+    static final Destination AWAITED = new Destination("durable-awaited");
 
     private final @Nullable Channel channel;
 
@@ -20,23 +24,20 @@ final class LogLinks {
         this.channel = channel;
     }
 
-    /**
-     * Registers the receiver of wake-ups. Must be called before the links open, because its presence signals to other
-     * instances that this instance reads the log.
-     */
-    void registerReceiver(Consumer<String> wakeUpListener) {
+    /** Registers a receiver of topic names. Must be called before the links open. */
+    void receive(Destination destination, Consumer<String> receiver) {
         if (channel != null) {
             channel.receive(
-                    WAKE_UPS, (from, body) -> wakeUpListener.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
+                    destination, (from, body) -> receiver.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
         }
     }
 
-    void notifyOtherInstances(String topic) {
+    void send(Destination destination, String topic) {
         if (channel != null) {
             Body body = Body.of(topic.getBytes(StandardCharsets.UTF_8));
             for (Member member : channel.members()) {
-                if (member.linked() != null && channel.hasReceiver(member.node(), WAKE_UPS)) {
-                    channel.send(member.node(), Lane.DATA, WAKE_UPS, body);
+                if (member.linked() != null && channel.hasReceiver(member.node(), destination)) {
+                    channel.send(member.node(), Lane.DATA, destination, body);
                 }
             }
         }

@@ -1,13 +1,24 @@
 package io.coordination.durable;
 
 import io.coordination.causal.MessagesStatus.SubscriberProgress;
+import io.coordination.durable.internal.TopicScanner;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A listener of a durable topic on this instance. Thread-safe and non-blocking. */
-sealed interface LogListener permits InstanceListener, SharedListener {
+sealed interface LogListener extends TopicScanner.Listener permits InstanceListener, SharedListener {
 
     ListenerInvoker<?> invoker();
+
+    @Override
+    default ListenerName name() {
+        return invoker().name;
+    }
+
+    @Override
+    default boolean wants(LogEntry entry) {
+        return invoker().wants(entry);
+    }
 
     /** Called when the listener has been registered, and again if other instances had evicted this instance. */
     void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);
@@ -18,7 +29,7 @@ sealed interface LogListener permits InstanceListener, SharedListener {
     /** Called when the log has new messages. */
     void wake();
 
-    /** Checks the topic's progress for pending work, in case a wake-up was lost. */
+    /** Checks the topic's progress for work other than new messages. */
     void check(TopicProgress progress);
 
     SubscriberProgress progress();

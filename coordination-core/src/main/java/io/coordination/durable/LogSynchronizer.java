@@ -95,6 +95,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                     .toList();
             topic.listeners.removeAll(removed);
             removed.forEach(listener -> {
+                topic.scanner.release(listener);
                 Object unused = listener.stop();
             });
         }
@@ -128,7 +129,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                 topics.context,
                 backlogs::recordCause);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
-            return new SharedListener<>(invoker, handler, topics.executor);
+            return new SharedListener<>(invoker, handler, topics.pollExecutor);
         }
         if (subscriber.options().concurrency() > 1) {
             log.info(

@@ -3,7 +3,9 @@ package io.coordination.durable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +18,7 @@ final class RecentProgress {
     static final Duration MAX_AGE = Duration.ofSeconds(2);
 
     /** @param requestedAt the time before the query was sent */
-    private record Snapshot(TopicProgress progress, long requestedAt) {}
+    private record Snapshot(TopicProgress progress, Set<String> paused, long requestedAt) {}
 
     /** A call does not begin. That does not count as an attempt. */
     static final class NotBegunException extends RuntimeException {
@@ -38,31 +40,37 @@ final class RecentProgress {
     }
 
     void update(TopicProgress progress, long requestedAt) {
-        latest.updateAndGet(known ->
-                known != null && known.requestedAt() > requestedAt ? known : new Snapshot(progress, requestedAt));
+        Set<String> paused = progress.cursors().stream()
+                .filter(cursor -> cursor.kind() == Cursor.Kind.PAUSE)
+                .map(Cursor::listener)
+                .collect(Collectors.toSet());
+        latest.updateAndGet(known -> known != null && known.requestedAt() > requestedAt
+                ? known
+                : new Snapshot(progress, paused, requestedAt));
+    }
+
+    TopicProgress get() {
+        return refresh().progress();
     }
 
     /** Queries the database if the snapshot is too old. */
-    TopicProgress get() {
+    private Snapshot refresh() {
         if (findRecent().isEmpty()) {
             long requestedAt = context.time().nanos();
-            context.store().cursors().queryProgress("", List.of()).stream()
-                    .filter(progress -> progress.topic().equals(topic))
-                    .forEach(progress -> update(progress, requestedAt));
+            context.store().cursors().queryProgress(List.of(topic)).forEach(progress -> update(progress, requestedAt));
         }
         return findRecent()
                 .orElseThrow(() -> new IllegalStateException("The database has not reported within "
                         + MAX_AGE.toSeconds() + " s whether the listener is paused."));
     }
 
-    private Optional<TopicProgress> findRecent() {
+    private Optional<Snapshot> findRecent() {
         return Optional.ofNullable(latest.get())
-                .filter(snapshot -> context.time().nanos() - snapshot.requestedAt() < MAX_AGE.toNanos())
-                .map(Snapshot::progress);
+                .filter(snapshot -> context.time().nanos() - snapshot.requestedAt() < MAX_AGE.toNanos());
     }
 
     boolean isPaused(String listener) {
-        return get().findPauseCursor(listener).isPresent();
+        return refresh().paused().contains(listener);
     }
 
     void requireNotPaused(String listener) {
@@ -79,9 +87,7 @@ final class RecentProgress {
 
     /** Sends no query, because the caller's transaction may hold the last connection of the pool. */
     void requireStillNotPaused(String listener) {
-        if (findRecent()
-                .filter(recent -> recent.findPauseCursor(listener).isEmpty())
-                .isEmpty()) {
+        if (findRecent().filter(recent -> !recent.paused().contains(listener)).isEmpty()) {
             throw new NotBegunException("The listener may have been paused while its transaction began.", null);
         }
     }

@@ -3,6 +3,7 @@ package io.coordination.durable;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.internal.ClassesHeader;
 import io.coordination.causal.internal.DeclaredType;
+import io.coordination.causal.internal.PayloadReader;
 import io.coordination.causal.internal.TypeNames;
 import java.time.Duration;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * This instance's copy of the {@link ListenerTypes} of one topic. It is read only for messages that have another type
@@ -22,10 +24,11 @@ final class RegisteredTypes {
 
     private final String topic;
     private final DurableContext context;
-    private volatile Copy copy = new Copy(Map.of(), Set.of(), 0);
+    private volatile Copy copy = new Copy(Map.of(), Set.of(), Set.of(), 0);
 
     /** @param seenTypes the type headers of the messages that this instance had seen before it read the copy */
-    private record Copy(Map<String, Set<String>> typesByListener, Set<String> seenTypes, long readAt) {}
+    private record Copy(
+            Map<String, Set<String>> typesByListener, Set<String> allTypes, Set<String> seenTypes, long readAt) {}
 
     RegisteredTypes(String topic, DurableContext context) {
         this.topic = topic;
@@ -43,8 +46,10 @@ final class RegisteredTypes {
         }
     }
 
-    Map<String, Set<String>> typesByListener() {
-        return copy.typesByListener();
+    PayloadReader.Registered of(String listener) {
+        Copy current = copy;
+        return new PayloadReader.Registered(
+                current.typesByListener().getOrDefault(listener, Set.of()), current.allTypes());
     }
 
     /**
@@ -62,7 +67,8 @@ final class RegisteredTypes {
         Set<String> seenTypes = new HashSet<>(known.size() < MAX_KNOWN_TYPES ? known : Set.of());
         seenTypes.add(typeOf(entry));
         Map<String, Set<String>> stored = context.store().types().read(topic);
-        copy = new Copy(stored, seenTypes, context.time().nanos());
+        Set<String> allTypes = stored.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        copy = new Copy(stored, allTypes, seenTypes, context.time().nanos());
     }
 
     private static String typeOf(LogEntry entry) {

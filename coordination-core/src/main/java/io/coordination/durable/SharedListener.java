@@ -8,12 +8,14 @@ import io.coordination.causal.internal.HandlerInvocation;
 import io.coordination.durable.Dispatcher.Call;
 import io.coordination.durable.Dispatcher.Outcome;
 import io.coordination.durable.RecentProgress.NotBegunException;
+import io.coordination.durable.internal.Gap;
 import io.coordination.durable.internal.MessageKeys;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,6 +60,9 @@ final class SharedListener<T> implements LogListener {
     /** The entry at which the last poll has stopped, because a poll cannot read the registered types itself. */
     private final AtomicReference<@Nullable LogEntry> entryNeedingTypes = new AtomicReference<>();
 
+    /** The messages that the next poll need not read. */
+    private final AtomicReference<@Nullable Gap> gapToPass = new AtomicReference<>();
+
     private volatile boolean isRegistered;
 
     SharedListener(ListenerInvoker<T> invoker, OncePerApplication<T> handler, Executor pollExecutor) {
@@ -80,6 +85,18 @@ final class SharedListener<T> implements LogListener {
     @Override
     public void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor head) {
         isRegistered = true;
+    }
+
+    @Override
+    public String node() {
+        return "";
+    }
+
+    @Override
+    public void wakeAfter(Gap gap) {
+        if (gap.length() >= Dispatcher.MIN_PAGE_SIZE) {
+            gapToPass.set(gap);
+        }
         wake();
     }
 
@@ -99,10 +116,7 @@ final class SharedListener<T> implements LogListener {
     public void check(TopicProgress progress) {
         String name = invoker.name.name();
         stepper.act(now -> dispatcher.setPaused(progress.findPauseCursor(name).isPresent()));
-        boolean hasNewMessages = progress.find(name, "")
-                .filter(cursor -> cursor.position() < progress.head())
-                .isPresent();
-        if (hasNewMessages || progress.pendingWorkOf(name).dueAt() <= progress.now()) {
+        if (progress.pendingWorkOf(name).dueAt() <= progress.now()) {
             wake();
         }
     }
@@ -168,6 +182,10 @@ final class SharedListener<T> implements LogListener {
     private boolean executePoll(Poll poll, Function<Function<KeyTransaction, Poll.Result>, Poll.Result> inTransaction) {
         Poll.Result result;
         try {
+            Gap gap = gapToPass.getAndSet(null);
+            if (gap != null) {
+                context.store().cursors().pass(Map.of(invoker.name, node()), gap);
+            }
             LogEntry blocking = entryNeedingTypes.getAndSet(null);
             if (blocking != null) {
                 invoker.refreshTypesFor(blocking);

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A snapshot of the cursors (stored log positions) of one topic.
@@ -79,6 +81,29 @@ public record TopicProgress(
                 .findFirst();
     }
 
+    long positionOf(String listener, String node) {
+        return find(listener, node).map(Cursor::position).orElse(0L);
+    }
+
+    /** Returns a snapshot for each listener, in which a search does not visit the cursors of the others. */
+    Map<String, TopicProgress> byListener() {
+        List<Cursor> ends = List.of(cursor(Kind.HEAD), cursor(Kind.START));
+        return cursors.stream()
+                .collect(Collectors.groupingBy(
+                        Cursor::listener, Collectors.collectingAndThen(Collectors.toList(), own -> with(own, ends))));
+    }
+
+    /** Returns this snapshot with other cursors. A search prefers the first ones. */
+    TopicProgress with(List<Cursor> preferred, List<Cursor> others) {
+        return new TopicProgress(
+                topic,
+                now,
+                Stream.concat(preferred.stream(), others.stream()).toList(),
+                hasUnsequenced,
+                first,
+                pending);
+    }
+
     /** Returns the cursors of the running instances that have the listener. */
     List<Cursor> findRunningInstances(String listener) {
         return cursors.stream()
@@ -125,8 +150,10 @@ public record TopicProgress(
     /** Returns the position up to which all running instances have handled every message. */
     long positionHandledByAllInstances() {
         long handled = head();
+        Map<String, TopicProgress> byListener = byListener();
         for (Cursor listener : listeners()) {
-            for (Cursor instance : findRunningInstances(listener.listener())) {
+            for (Cursor instance :
+                    byListener.getOrDefault(listener.listener(), this).findRunningInstances(listener.listener())) {
                 handled = Math.min(
                         handled, instance.kind() == Kind.READER ? instance.position() : handledPosition(listener));
             }

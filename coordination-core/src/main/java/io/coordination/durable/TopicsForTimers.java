@@ -33,7 +33,7 @@ record TopicsForTimers(LocalTopics topics, LoggedOutbox outbox) implements Timer
 
     @Override
     public Activity queryActivity() {
-        List<TopicProgress> snapshot = topics.queryProgress();
+        List<TopicProgress> snapshot = topics.queryBacklogs();
         return new Activity(
                 snapshot.stream().flatMap(this::findBusyListeners).toList(),
                 snapshot.stream().mapToLong(TopicProgress::head).sum());
@@ -69,7 +69,7 @@ record TopicsForTimers(LocalTopics topics, LoggedOutbox outbox) implements Timer
             // The instances that have this topic would find its messages only with their next heartbeat
             if (!topics.topicsByName.containsKey(name)) {
                 topics.context.store().log().assignPositions(name, messages.size());
-                topics.links.notifyOtherInstances(name);
+                topics.links.send(LogLinks.WAKE_UPS, name);
             }
         }
     }

@@ -21,9 +21,9 @@ class ReleasedLogNotificationTests {
         RecordingChannel channel = new RecordingChannel();
         LogLinks links = new LogLinks(channel);
         List<String> topics = new ArrayList<>();
-        links.registerReceiver(topics::add);
+        links.receive(LogLinks.WAKE_UPS, topics::add);
 
-        links.notifyOtherInstances("Verkäufe");
+        links.send(LogLinks.WAKE_UPS, "Verkäufe");
         assertThat(channel.sent).containsExactly("durable-topics " + RELEASED_HEX);
 
         channel.receivers

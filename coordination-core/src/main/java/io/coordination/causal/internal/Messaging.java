@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The parts that the broadcast and the log of durable topics share: the rules for types, the context, and the types
@@ -26,6 +28,7 @@ public final class Messaging {
     private final TypePolicy policy;
     private final WorkContext context;
     private final Map<String, List<DeclaredType>> typesByTopic = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> namesByTopic = new ConcurrentHashMap<>();
 
     public Messaging(TypePolicy policy, WorkContext context) {
         this.policy = policy;
@@ -56,6 +59,13 @@ public final class Messaging {
         typesByTopic.compute(topic, (key, previous) -> {
             List<DeclaredType> declared = new ArrayList<>(previous == null ? List.of() : previous);
             change.accept(declared);
+            namesByTopic.compute(
+                    topic,
+                    (same, names) -> declared.isEmpty()
+                            ? null
+                            : declared.stream()
+                                    .flatMap(type -> type.names.stream())
+                                    .collect(Collectors.toSet()));
             return declared.isEmpty() ? null : declared;
         });
     }
@@ -66,8 +76,7 @@ public final class Messaging {
 
     /** Whether a subscriber on this instance declares one of the type names. */
     public boolean isDeclared(String topic, List<String> names) {
-        return typesByTopic.getOrDefault(topic, List.of()).stream()
-                .anyMatch(declared -> !Collections.disjoint(declared.names, names));
+        return !Collections.disjoint(namesByTopic.getOrDefault(topic, Set.of()), names);
     }
 
     /** Returns the types of this instance's subscribers that a message selects by its names. */

@@ -9,7 +9,7 @@ import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PayloadReader {
 
+    /** The type names that this listener, and that any listener of the topic, has declared in any version. */
+    public record Registered(Set<String> byListener, Set<String> byAnyListener) {
+        public static final Registered UNKNOWN = new Registered(Set.of(), Set.of());
+    }
+
     private final Subscriber<?> subscriber;
     private final PayloadCodec codec;
     private final Messaging messaging;
@@ -27,8 +32,10 @@ public final class PayloadReader {
     private final List<String> declaredNames;
     private final List<String> supertypeNames;
 
-    /** Recognizes the other types of this instance's subscribers by their fields, for messages without a name. */
-    private final Predicate<Body> hasOtherType;
+    private final List<Type> topicTypes;
+
+    /** Recognizes the other types by their fields, for messages without a name. Built on demand, as it compares all. */
+    private volatile @Nullable Predicate<Body> hasOtherType;
 
     /** The same for those of the other types that share a name with the subscriber's. */
     private final Predicate<Body> hasOtherTypeOfSameName;
@@ -41,7 +48,7 @@ public final class PayloadReader {
         this.declaredType = new DeclaredType(subscriber.type());
         this.declaredNames = TypeNames.declaredBy(subscriber.type());
         this.supertypeNames = TypeNames.withSupertypes(subscriber.type());
-        this.hasOtherType = codec.otherTypesFilter(subscriber.type(), topicTypes);
+        this.topicTypes = topicTypes;
         this.hasOtherTypeOfSameName = codec.otherTypesFilter(
                 subscriber.type(),
                 topicTypes.stream()
@@ -62,10 +69,9 @@ public final class PayloadReader {
     /**
      * Returns the payload, or null if the message is not meant for this subscriber.
      *
-     * @param registered the type names that each listener of the topic has declared in any version, as far as known
      * @throws IncompatibleValueException if another version of the application may be able to read the payload
      */
-    public @Nullable Object read(Body payload, Headers headers, Map<String, Set<String>> registered) throws Exception {
+    public @Nullable Object read(Body payload, Headers headers, Registered registered) throws Exception {
         if (subscriber.type() == Body.class) {
             return payload;
         }
@@ -80,7 +86,7 @@ public final class PayloadReader {
         if (isNamed && !declaredNames.isEmpty()) {
             return matches(hasOtherTypeOfSameName, payload) ? null : requireUnchanged(check(payload, headers));
         }
-        if (matches(hasOtherType, payload)) {
+        if (hasFieldsOfOtherType(payload)) {
             return null;
         }
         boolean isSameKind = headers.containsKey(TypeNames.HEADER) && !isNamed && declaredNames.isEmpty();
@@ -93,7 +99,7 @@ public final class PayloadReader {
     }
 
     /** Decides about a namesake, or a generic type with other contents. */
-    private boolean skips(DeclaredType.Mismatch mismatch, Headers headers, Map<String, Set<String>> registered) {
+    private boolean skips(DeclaredType.Mismatch mismatch, Headers headers, Registered registered) {
         TypePolicy policy = messaging.policy();
         String problem = subject() + " declares " + subscriber.type().getTypeName() + ", but a message has "
                 + mismatch.found() + " in the place of " + mismatch.declared().getSimpleName() + ". ";
@@ -122,8 +128,7 @@ public final class PayloadReader {
         return policy.isStrict();
     }
 
-    private @Nullable Object readOtherName(Body payload, Headers headers, Map<String, Set<String>> registered)
-            throws Exception {
+    private @Nullable Object readOtherName(Body payload, Headers headers, Registered registered) throws Exception {
         List<String> names = TypeNames.in(headers);
         boolean wasDeclared = wasDeclared(names, supertypeNames, registered);
         boolean hasListener = headers.containsKey(Messaging.DECLARED_HEADER) || hasListener(names, registered);
@@ -134,19 +139,19 @@ public final class PayloadReader {
         if (wasDeclared) {
             return requireUnchanged(check(payload, headers));
         }
-        return matches(hasOtherType, payload) ? null : readAsOtherClass(payload, headers, hasListener);
+        return hasFieldsOfOtherType(payload) ? null : readAsOtherClass(payload, headers, hasListener);
     }
 
     /** A listener that has declared a supertype before now wants only some of its subtypes. */
-    private boolean wasDeclared(List<String> names, List<String> supertypes, Map<String, Set<String>> registered) {
+    private boolean wasDeclared(List<String> names, List<String> supertypes, Registered registered) {
         return !messaging.isDeclared(subscriber.topic(), names)
-                && registered.getOrDefault(subscriber.name(), Set.of()).stream()
+                && registered.byListener().stream()
                         .anyMatch(former -> names.contains(former) && !supertypes.contains(former));
     }
 
-    private boolean hasListener(List<String> names, Map<String, Set<String>> registered) {
+    private boolean hasListener(List<String> names, Registered registered) {
         return messaging.isDeclared(subscriber.topic(), names)
-                || registered.values().stream().anyMatch(declared -> !Collections.disjoint(declared, names));
+                || !Collections.disjoint(registered.byAnyListener(), names);
     }
 
     private void skipUnlessRenamed(List<String> names, boolean wasDeclared, boolean hasListener) {
@@ -224,6 +229,13 @@ public final class PayloadReader {
             throw new IncompatibleValueException(change, null);
         }
         return reading.value();
+    }
+
+    private boolean hasFieldsOfOtherType(Body payload) {
+        Predicate<Body> filter = Objects.requireNonNullElseGet(
+                hasOtherType, () -> codec.otherTypesFilter(subscriber.type(), topicTypes));
+        hasOtherType = filter;
+        return matches(filter, payload);
     }
 
     private static boolean matches(Predicate<Body> filter, Body payload) {

@@ -7,6 +7,7 @@ import io.coordination.durable.InMemoryTables.LogRow;
 import io.coordination.durable.InMemoryTables.TopicRows;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.TopicProgress.PendingWork;
+import io.coordination.durable.internal.Gap;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -100,6 +101,18 @@ record InMemoryCursors(InMemoryTables tables) implements Cursors {
         synchronized (tables) {
             update(listener, "", cursor -> advanced(cursor, position));
             update(listener, node, cursor -> advanced(cursor, position));
+        }
+    }
+
+    @Override
+    public void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
+        synchronized (tables) {
+            nodeByListener.forEach((listener, node) -> {
+                LogRow last = tables.topic(listener.topic()).log.get(gap.to());
+                if (last != null && last.key().equals(gap.lastKey())) {
+                    Cursors.super.pass(Map.of(listener, node), gap);
+                }
+            });
         }
     }
 

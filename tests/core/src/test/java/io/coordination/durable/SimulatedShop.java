@@ -23,6 +23,8 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.runtime.Observers;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Scheduler;
+import io.coordination.work.internal.TypePolicy;
+import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
@@ -75,6 +77,12 @@ final class SimulatedShop {
 
     /** The orders whose shipment has been committed. */
     final List<String> shipments = new ArrayList<>();
+
+    /** The names of the methods of the tables that the instances have called. */
+    final List<String> storeCalls = new ArrayList<>();
+
+    /** Applies to the instances that start afterwards. */
+    boolean hasStrictTypes;
 
     private final LocalLeaseStore lockStore = new LocalLeaseStore(time);
     private long incarnation;
@@ -180,7 +188,7 @@ final class SimulatedShop {
                 Subscriber<?>... subscribers) {
             ProcessId self = new ProcessId(node, ++incarnation);
             Scheduler scheduler = pausableScheduler();
-            Messaging messaging = Messaging.lenient();
+            Messaging messaging = new Messaging(new TypePolicy(hasStrictTypes), WorkContext.NONE);
             DurableContext context = new DurableContext(
                     self,
                     codec,
@@ -231,6 +239,7 @@ final class SimulatedShop {
                         if (isDead) {
                             throw new IllegalStateException("The process has ended.");
                         }
+                        storeCalls.add(method.getName());
                         try {
                             return method.invoke(target, arguments);
                         } catch (InvocationTargetException failure) {

@@ -64,7 +64,7 @@ public final class DurableTables {
 
     /** The ids of topics and listeners, which each message needs. */
     private final ConcurrentLruCache<List<String>, String> cachedIds =
-            new ConcurrentLruCache<>(1_024, parts -> id(parts.toArray(String[]::new)));
+            new ConcurrentLruCache<>(8_192, parts -> id(parts.toArray(String[]::new)));
 
     private final TableSet tables;
     private final Database database;

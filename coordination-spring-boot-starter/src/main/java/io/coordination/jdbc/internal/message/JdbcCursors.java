@@ -8,6 +8,8 @@ import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
+import io.coordination.durable.internal.Gap;
+import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -16,6 +18,8 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -73,6 +77,17 @@ public final class JdbcCursors implements Cursors {
                             .sum());
         }
         return groupByTopic(result.rows());
+    }
+
+    @Override
+    public List<TopicProgress> queryProgress(List<String> topics) {
+        return groupByTopic(tables.runWithoutTransaction(statements -> selectCursors(statements, topics)));
+    }
+
+    private List<CursorRow> selectCursors(Statements statements, List<String> topics) {
+        return statements.queryNow(
+                selectCursors(statements.dialect).add(" and ").add(statements.dialect.in("c.topic", topics)),
+                JdbcCursors::mapCursorRow);
     }
 
     /** Builds a single statement, so that a listener's cursor and its deliveries are read from the same snapshot. */
@@ -142,10 +157,9 @@ public final class JdbcCursors implements Cursors {
     public Changes change(String topic, Function<TopicProgress, Changes> decision) {
         return tables.runWithTopicLock(
                 topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
-                    List<CursorRow> rows =
-                            statements.queryNow(selectCursors(statements.dialect), JdbcCursors::mapCursorRow).stream()
-                                    .filter(row -> row.cursor().topic().equals(topic))
-                                    .toList();
+                    List<CursorRow> rows = selectCursors(statements, List.of(topic)).stream()
+                            .filter(row -> row.cursor().topic().equals(topic))
+                            .toList();
                     Set<String> existingIds =
                             rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
                     Changes changes = decision.apply(toProgress(topic, rows));
@@ -189,13 +203,34 @@ public final class JdbcCursors implements Cursors {
 
     @Override
     public void advance(ListenerName listener, String node, long position) {
-        List<String> ids = List.of(tables.id(listener, ""), tables.id(listener, node));
+        advance(Map.of(listener, node), position, new Sql(""));
+    }
+
+    @Override
+    public void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
+        advance(
+                nodeByListener,
+                gap.to(),
+                new Sql(
+                        " and log_position >= ? and ? = (select l.log_position from " + tables.log
+                                + " l where l.id = ?)",
+                        gap.from(),
+                        gap.to(),
+                        Objects.requireNonNull(gap.lastKey())));
+    }
+
+    private void advance(Map<ListenerName, String> nodeByListener, long position, Sql condition) {
+        List<String> ids = nodeByListener.entrySet().stream()
+                .flatMap(entry ->
+                        Stream.of("", entry.getValue()).distinct().map(node -> tables.id(entry.getKey(), node)))
+                .toList();
         tables.runWithoutTransaction(statements -> statements.count(new Sql(
                         "update " + statements.dialect.tableReferenceById(tables.cursor)
                                 + " set log_position = ? where log_position < ? and ",
                         position,
                         position)
-                .add(statements.dialect.in("id", ids))));
+                .add(statements.dialect.in("id", ids))
+                .add(condition)));
     }
 
     @Override

@@ -183,7 +183,10 @@ class MessageRoutingTests {
                 new Messaging(new TypePolicy(true), WorkContext.NONE));
         Headers headers = Headers.of(Map.of(TypeNames.HEADER, "Created", ClassesHeader.NAME, classes));
 
-        assertThat(reader.read(Body.of("{\"id\":1}".getBytes(StandardCharsets.UTF_8)), headers, Map.of()))
+        assertThat(reader.read(
+                        Body.of("{\"id\":1}".getBytes(StandardCharsets.UTF_8)),
+                        headers,
+                        PayloadReader.Registered.UNKNOWN))
                 .isEqualTo(new Customer.Created(1));
     }
 

@@ -14,6 +14,7 @@ import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
+import io.coordination.durable.internal.Gap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,9 @@ public abstract class CursorsContract {
         assertThat(cursors.queryProgress("", List.of()))
                 .extracting(TopicProgress::topic)
                 .containsExactlyInAnyOrder(TOPIC, "prices");
+        assertThat(cursors.queryProgress(List.of("prices", "unknown")))
+                .singleElement()
+                .satisfies(progress -> assertThat(progress.cursors()).hasSize(3).contains(prices));
     }
 
     @Test
@@ -114,6 +118,42 @@ public abstract class CursorsContract {
 
         assertThat(storedCursors())
                 .containsExactlyInAnyOrder(mails("", 5), mails("a", 5), mails("b", 3), mails("c", 0));
+    }
+
+    @Test
+    void onlyCursorsInAGapPassIt() {
+        sales.create().append("a", "b", "c", "d");
+        sales.register(SHIPPING);
+        sales.register(INVOICES);
+        sales.put(mails("", 2), mails("a", 1), mails("behind", 0), mails("other", 1));
+        cursors.advance(SHIPPING, "", 4);
+        Gap gap = new Gap(1, 3, database.store().log().read(TOPIC, 2, 1).get(0).key());
+
+        cursors.pass(Map.of(MAILS, "a", SHIPPING, "", INVOICES, ""), gap);
+        cursors.pass(Map.of(MAILS, "behind"), gap);
+
+        assertThat(storedCursors())
+                .extracting(Cursor::listener, Cursor::node, Cursor::position)
+                .containsExactlyInAnyOrder(
+                        tuple(MAILS.name(), "", 3L),
+                        tuple(MAILS.name(), "a", 3L),
+                        tuple(MAILS.name(), "behind", 0L),
+                        tuple(MAILS.name(), "other", 1L),
+                        tuple(SHIPPING.name(), "", 4L),
+                        tuple(INVOICES.name(), "", 0L));
+    }
+
+    @Test
+    void gapOfAnotherLogIsNotPassed() {
+        sales.create().append("a", "b");
+        sales.put(mails("", 0));
+
+        cursors.pass(Map.of(MAILS, ""), new Gap(0, 2, "lost in a failover"));
+        cursors.pass(
+                Map.of(MAILS, ""),
+                new Gap(0, 2, database.store().log().read(TOPIC, 0, 1).get(0).key()));
+
+        assertThat(storedCursors()).containsExactly(mails("", 0));
     }
 
     @Test
