@@ -7,6 +7,7 @@ import io.coordination.durable.Retention.Registration;
 import io.coordination.durable.internal.TopicScanner;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,7 +95,6 @@ final class DurableTopic {
         }
         for (LogListener listener : listeners) {
             if (listener instanceof SharedListener<?> shared
-                    && !scanner.follows(shared)
                     && shared.tryAssignPositionsAndPoll(PAGE_SIZE, count -> onAssigned(count, shared))) {
                 return;
             }
@@ -116,10 +116,8 @@ final class DurableTopic {
     }
 
     void wakeExcept(@Nullable LogListener polling) {
-        listeners.stream()
-                .filter(listener -> !listener.equals(polling) && !scanner.follows(listener))
-                .forEach(LogListener::wake);
-        scanner.requestScan();
+        listeners.stream().filter(listener -> !listener.equals(polling)).forEach(LogListener::wake);
+        scanner.request(listeners, List.of());
     }
 
     private void deleteHandledMessages() {
@@ -193,24 +191,17 @@ final class DurableTopic {
     /** Also finds the messages whose wake-up was lost. */
     private void checkListeners(TopicProgress progress) {
         Map<String, TopicProgress> byListener = progress.byListener();
-        boolean isScanDue = false;
+        List<LogListener> behind = new ArrayList<>();
         for (LogListener listener : listeners) {
-            String listenerName = listener.name().name();
-            TopicProgress own = byListener.getOrDefault(listenerName, progress);
+            TopicProgress own = byListener.getOrDefault(listener.name().name(), progress);
             listener.invoker().unreadable.onHead(own.head());
             listener.invoker().warnings.check(own);
-            listener.check(own);
-            long stored = own.positionOf(listenerName, listener.node());
-            if (!listener.invoker().hasWantedAll()
-                    && own.findPauseCursor(listenerName).isEmpty()) {
-                scanner.follow(listener, stored);
-                isScanDue |= stored < own.head();
-            } else if (scanner.release(listener) || stored < own.head()) {
-                listener.wake();
+            if (listener.check(own)) {
+                behind.add(listener);
             }
         }
-        if (isScanDue) {
-            scanner.requestScanAndSave();
+        if (!behind.isEmpty()) {
+            scanner.request(behind, behind);
         }
     }
 
@@ -269,8 +260,7 @@ final class DurableTopic {
     /** Notifies the other instances that this instance has left. */
     void leave() {
         if (isRegistered && !listeners.isEmpty()) {
-            scanner.save();
-            listeners.forEach(scanner::release);
+            scanner.save(listeners);
             Set<String> listenersToKeep = listeners.stream()
                     .map(listener -> listener.invoker().subscriber)
                     .filter(subscriber -> subscriber.options().inbox() != null)

@@ -12,23 +12,22 @@ import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.VectorClock;
 import io.coordination.durable.RecentProgress.NotBegunException;
 import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.TopicScanner;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener that receives every message on every instance. It reads the log page by page, and handles one message at a
- * time. The order of the log is causal, because a message gets its position before any listener receives it.
+ * A listener that receives every message on every instance. It gets pages of the log from the scanner, and handles one message at a time. The order of the log is causal, because a message gets its position before any listener receives it.
  */
 final class InstanceListener<T> implements LogListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
-    private static final int PAGE_SIZE = 128;
     private static final int MAX_CLOCK_SENDERS = 512;
     private static final long POSTPONE_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -40,19 +39,25 @@ final class InstanceListener<T> implements LogListener {
 
     private final ListenerInvoker<T> invoker;
     private final DurableContext context;
+    private final TopicScanner scanner;
     private final SerialTask task;
     private final BacklogCrashes crashes;
 
     /** Null until the listener is registered. */
     private volatile @Nullable StartPoint startPoint;
 
+    /** The messages that wait for the task. While there are none, the scanner moves the position instead. */
+    private volatile List<LogEntry> waiting = List.of();
+
     /** Ends with the last message that this listener has handled or passed. */
-    private final AtomicReference<Gap> done = new AtomicReference<>(new Gap(0, 0, null));
+    private volatile Gap done = new Gap(0, 0, null);
 
     private volatile long savedPosition;
     private volatile long head;
     private volatile int failedAttempts;
     private volatile boolean isHandling;
+    private volatile boolean isPaused;
+    private volatile boolean hasDeliveries;
 
     /** Whether the position refers to a log that the database no longer has, as after a failover or a switch. */
     private volatile boolean isLogReplaced;
@@ -61,7 +66,6 @@ final class InstanceListener<T> implements LogListener {
     private volatile long checkedPosition;
 
     // Accessed only by the task
-    private long savedAt;
     private long retryAt = Long.MIN_VALUE;
     private VectorClock clock = VectorClock.empty();
 
@@ -75,7 +79,8 @@ final class InstanceListener<T> implements LogListener {
      */
     private record StartPoint(ProcessId sender, long deliveriesUpTo, long markUpTo) {}
 
-    InstanceListener(ListenerInvoker<T> invoker) {
+    InstanceListener(ListenerInvoker<T> invoker, TopicScanner scanner) {
+        this.scanner = scanner;
         this.invoker = invoker;
         this.context = invoker.context;
         this.crashes = new BacklogCrashes(invoker);
@@ -101,7 +106,7 @@ final class InstanceListener<T> implements LogListener {
         StartPoint known = startPoint;
         if (known == null) {
             savedPosition = instanceCursor.position();
-            done.set(new Gap(savedPosition, savedPosition, null));
+            done = new Gap(savedPosition, savedPosition, null);
             checkedPosition = 0;
             isLogReplaced = false;
             startPoint = new StartPoint(
@@ -118,71 +123,93 @@ final class InstanceListener<T> implements LogListener {
         return context.self().nodeId();
     }
 
-    private long position() {
-        return done.get().to();
-    }
-
-    @Override
-    public void pass(Gap gap, LogEntry entry) {
-        done.updateAndGet(current -> current.endsAt(gap.to(), gap.lastKey()) ? Gap.after(entry) : current);
-    }
-
-    /** Only this listener's own task deletes the deliveries that are left. */
-    @Override
-    public boolean canSave(Gap gap) {
-        StartPoint known = startPoint;
-        return known != null && savedPosition >= known.deliveriesUpTo() && position() >= gap.to();
-    }
-
-    private void advance(Gap gap) {
-        done.updateAndGet(current -> gap.to() > current.to() ? gap : current);
-    }
-
-    @Override
-    public void wakeAfter(Gap gap) {
-        wake();
-    }
-
     @Override
     public boolean isRegistered() {
         return startPoint != null;
     }
 
     @Override
-    public void wake() {
-        task.request();
-    }
-
-    @Override
-    public void check(TopicProgress progress) {
+    public boolean check(TopicProgress progress) {
         head = progress.head();
         if (head < checkedPosition) {
             isLogReplaced = true;
         }
-        checkedPosition = position();
-        // The stored cursor is ahead if this instance was evicted
-        if (isLogReplaced || progress.positionOf(invoker.name.name(), node()) > checkedPosition) {
-            wake();
+        checkedPosition = done.to();
+        savedPosition = progress.positionOf(invoker.name.name(), node());
+        isPaused = progress.findPauseCursor(invoker.name.name()).isPresent();
+        hasDeliveries = !progress.pendingWorkOf(invoker.name.name()).equals(TopicProgress.PendingWork.NONE);
+        if (!waiting.isEmpty()) {
+            task.request();
         }
+        return Math.min(savedPosition, checkedPosition) < head || isLogReplaced;
+    }
+
+    @Override
+    public Optional<Gap> findEnd() {
+        return startPoint != null && waiting.isEmpty() && !isPaused && !task.isStopped()
+                ? Optional.of(done)
+                : Optional.empty();
+    }
+
+    @Override
+    public void onPage(Gap end, List<LogEntry> page) {
+        if (isLogReplaced || page.stream().anyMatch(entry -> entry.position() == end.to() && !end.covers(entry))) {
+            forgetPosition();
+            return;
+        }
+        int index = 0;
+        while (index < page.size() && (end.covers(page.get(index)) || tryPass(page.get(index)))) {
+            index++;
+        }
+        if (index < page.size()) {
+            waiting = page.subList(index, page.size());
+            task.request();
+        }
+    }
+
+    private boolean tryPass(LogEntry entry) {
+        boolean passes = entry.position() == done.to() + 1 && !accepts(entry);
+        if (passes) {
+            done = Gap.after(entry);
+        }
+        return passes;
     }
 
     private void handleAll() {
         StartPoint currentStartPoint = startPoint;
-        if (currentStartPoint == null) {
+        List<LogEntry> page = waiting;
+        if (currentStartPoint == null || page.isEmpty()) {
             return;
         }
-
+        long savedAt = context.time().nanos();
+        int index = 0;
         try {
-            boolean hasMore = true;
-            while (hasMore && !isLogReplaced && !shouldDefer()) {
-                hasMore = handlePage(currentStartPoint);
+            while (index < page.size() && !isLogReplaced && !shouldDefer()) {
+                if (context.time().nanos() - savedAt >= SAVE_INTERVAL_NANOS) {
+                    scanner.save(List.of(this));
+                    savedAt = context.time().nanos();
+                }
+                index += tryHandle(page.get(index), currentStartPoint) ? 1 : 0;
             }
         } finally {
-            saveCursor(currentStartPoint);
-            if (isLogReplaced) {
-                forgetPosition();
-            }
+            waiting = isLogReplaced ? List.of() : List.copyOf(page.subList(index, page.size()));
+            scanner.request(List.of(), List.of(this));
         }
+        if (task.isStopped()) {
+            scanner.save(List.of(this));
+        }
+    }
+
+    private boolean tryHandle(LogEntry entry, StartPoint currentStartPoint) {
+        if (entry.position() > done.to() + 1) {
+            skipTo(entry.position() - 1, currentStartPoint);
+        }
+        if (accepts(entry) && !handleUnlessCrashing(entry, currentStartPoint)) {
+            return false;
+        }
+        done = Gap.after(entry);
+        failedAttempts = 0;
+        return true;
     }
 
     /** The next heartbeat registers this listener again, with the position that the database has. */
@@ -204,52 +231,8 @@ final class InstanceListener<T> implements LogListener {
         return remaining > 0 || task.isStopped() || invoker.progress.isPaused(invoker.name.name());
     }
 
-    /** Handles one page of the log, and returns whether more messages may remain. */
-    private boolean handlePage(StartPoint currentStartPoint) {
-        List<LogEntry> page = readAfterPosition(failedAttempts > 0 ? 1 : PAGE_SIZE);
-        boolean hasMore = page.size() >= PAGE_SIZE || (failedAttempts > 0 && !page.isEmpty());
-        for (LogEntry entry : page) {
-            if (entry.position() > position() + 1) {
-                skipTo(entry.position() - 1, currentStartPoint);
-            }
-            if (shouldDefer() || isLogReplaced || (accepts(entry) && !handleUnlessCrashing(entry, currentStartPoint))) {
-                return true;
-            }
-            advance(Gap.after(entry));
-            failedAttempts = 0;
-            if (context.time().nanos() - savedAt >= SAVE_INTERVAL_NANOS) {
-                saveCursor(currentStartPoint);
-            }
-        }
-        return hasMore;
-    }
-
-    /** Includes the message at the position in the read, because its position may have been assigned again. */
-    private List<LogEntry> readAfterPosition(int maximum) {
-        Gap last = done.get();
-        int overlap = last.lastKey() == null ? 0 : 1;
-        List<LogEntry> page = context.store().log().read(invoker.name.topic(), last.to() - overlap, maximum + overlap);
-        return startsAt(last, page) ? page.subList(1, page.size()) : page;
-    }
-
-    /** Also notices if another message has taken the position. */
-    private boolean startsAt(Gap last, List<LogEntry> page) {
-        boolean isAtPosition = !page.isEmpty() && page.get(0).position() == last.to();
-        if (isAtPosition && !last.endsAt(last.to(), page.get(0).key())) {
-            isLogReplaced = true;
-        }
-        return isAtPosition;
-    }
-
-    /** In another log, the position would mark unknown messages as handled. */
-    private boolean isInLog(Gap last) {
-        return last.lastKey() != null
-                && startsAt(last, context.store().log().read(invoker.name.topic(), last.to() - 1, 1))
-                && !isLogReplaced;
-    }
-
     private void skipTo(long last, StartPoint currentStartPoint) {
-        long position = position();
+        long position = done.to();
         MessagesSkipped skipped = new MessagesSkipped(currentStartPoint.sender(), position + 1, last, true);
         log.warn(
                 "{} skips {} messages of topic {}. This instance was unresponsive for longer than"
@@ -258,14 +241,13 @@ final class InstanceListener<T> implements LogListener {
                 last - position,
                 invoker.name.topic());
         context.observers().tell(observer -> observer.skipped(skipped));
-        advance(new Gap(last, last, null));
+        done = new Gap(last, last, null);
         failedAttempts = 0;
     }
 
     private boolean accepts(LogEntry entry) {
         String node = entry.redelivery() == null ? "" : entry.redelivery().node();
-        return !invoker.isForAnotherListener(entry)
-                && (node.isEmpty() || node.equals(context.self().nodeId()));
+        return (node.isEmpty() || node.equals(node())) && invoker.wants(entry);
     }
 
     private boolean handleUnlessCrashing(LogEntry entry, StartPoint currentStartPoint) {
@@ -360,24 +342,25 @@ final class InstanceListener<T> implements LogListener {
         return isStored;
     }
 
-    private void saveCursor(StartPoint currentStartPoint) {
-        Gap last = done.get();
-        long currentPosition = last.to();
-        if (currentPosition > savedPosition && isInLog(last)) {
-            if (savedPosition < currentStartPoint.deliveriesUpTo()) {
-                context.store().deliveries().clear(invoker.name, currentPosition);
-            }
-            context.store().cursors().advance(invoker.name, context.self().nodeId(), currentPosition);
-            savedPosition = currentPosition;
+    @Override
+    public Optional<Gap> takeUnsaved() {
+        Gap last = done;
+        StartPoint known = startPoint;
+        if (known == null || isLogReplaced || last.lastKey() == null || last.to() <= savedPosition) {
+            return Optional.empty();
         }
-        savedAt = context.time().nanos();
+        if (hasDeliveries && savedPosition < known.deliveriesUpTo()) {
+            context.store().deliveries().clear(invoker.name, last.to());
+        }
+        savedPosition = last.to();
+        return Optional.of(new Gap(0, last.to(), last.lastKey()));
     }
 
     @Override
     public SubscriberProgress progress() {
         int attempt = failedAttempts + (isHandling ? 1 : 0);
         int running = attempt > 0 ? 1 : 0;
-        int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - position() - running));
+        int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - done.to() - running));
         return new SubscriberProgress(invoker.name.name(), invoker.name.topic(), waiting, running, attempt);
     }
 
@@ -390,6 +373,7 @@ final class InstanceListener<T> implements LogListener {
     public void resume() {
         // The next registration determines where to continue, as for a new instance
         startPoint = null;
+        waiting = List.of();
         failedAttempts = 0;
         task.resume();
     }

@@ -162,7 +162,7 @@ final class LocalTopics {
 
     /** Like {@link #queryProgress}, but the listeners of this instance first pass the messages that they do not want. */
     List<TopicProgress> queryBacklogs() {
-        topicsByName.values().forEach(topic -> topic.scanner.save());
+        topicsByName.values().forEach(topic -> topic.scanner.save(topic.listeners));
         return queryProgress();
     }
 
@@ -180,7 +180,7 @@ final class LocalTopics {
     }
 
     private void onAwaited(String topic) {
-        find(topic).ifPresent(found -> found.scanner.requestScanAndSave());
+        find(topic).ifPresent(found -> found.scanner.request(List.of(), found.listeners));
     }
 
     private Optional<DurableTopic> find(String topic) {

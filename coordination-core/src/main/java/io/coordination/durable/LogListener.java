@@ -5,7 +5,7 @@ import io.coordination.durable.internal.TopicScanner;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A listener of a durable topic on this instance. Thread-safe and non-blocking. */
+/** A listener of a durable topic on this instance. Thread-safe, and does not block unless the scanner calls it. */
 sealed interface LogListener extends TopicScanner.Listener permits InstanceListener, SharedListener {
 
     ListenerInvoker<?> invoker();
@@ -15,22 +15,17 @@ sealed interface LogListener extends TopicScanner.Listener permits InstanceListe
         return invoker().name;
     }
 
-    @Override
-    default boolean wants(LogEntry entry) {
-        return invoker().wants(entry);
-    }
-
     /** Called when the listener has been registered, and again if other instances had evicted this instance. */
     void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);
 
     /** Whether the listener knows where to continue. */
     boolean isRegistered();
 
-    /** Called when the log has new messages. */
-    void wake();
+    /** Called when the log has new messages, before the scanner reads them. */
+    default void wake() {}
 
-    /** Checks the topic's progress for work other than new messages. */
-    void check(TopicProgress progress);
+    /** Checks for work whose wake-up was lost. Returns whether the scanner may have something to read or to save. */
+    boolean check(TopicProgress progress);
 
     SubscriberProgress progress();
 

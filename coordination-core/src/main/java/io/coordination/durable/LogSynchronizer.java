@@ -95,7 +95,6 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                     .toList();
             topic.listeners.removeAll(removed);
             removed.forEach(listener -> {
-                topic.scanner.release(listener);
                 Object unused = listener.stop();
             });
         }
@@ -140,7 +139,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (!topics.isKnownToHaveTables()) {
             BroadcastFallback.subscribe(subscriber, broadcast, topics);
         }
-        return new InstanceListener<>(invoker);
+        return new InstanceListener<>(invoker, topic.scanner);
     }
 
     @Override

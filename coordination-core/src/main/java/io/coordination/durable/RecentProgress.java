@@ -1,5 +1,6 @@
 package io.coordination.durable;
 
+import io.coordination.runtime.internal.Mutex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ final class RecentProgress {
     private final String topic;
     private final DurableContext context;
     private final AtomicReference<@Nullable Snapshot> latest = new AtomicReference<>();
+    private final Mutex queries = new Mutex();
 
     RecentProgress(String topic, DurableContext context) {
         this.topic = topic;
@@ -53,8 +55,12 @@ final class RecentProgress {
         return refresh().progress();
     }
 
-    /** Queries the database if the snapshot is too old. */
+    /** Queries the database if the snapshot is too old. Concurrent callers share that query. */
     private Snapshot refresh() {
+        return findRecent().orElseGet(() -> queries.call(this::query));
+    }
+
+    private Snapshot query() {
         if (findRecent().isEmpty()) {
             long requestedAt = context.time().nanos();
             context.store().cursors().queryProgress(List.of(topic)).forEach(progress -> update(progress, requestedAt));

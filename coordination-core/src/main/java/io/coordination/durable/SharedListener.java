@@ -10,12 +10,15 @@ import io.coordination.durable.Dispatcher.Outcome;
 import io.coordination.durable.RecentProgress.NotBegunException;
 import io.coordination.durable.internal.Gap;
 import io.coordination.durable.internal.MessageKeys;
+import io.coordination.durable.internal.TopicScanner;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,6 +63,9 @@ final class SharedListener<T> implements LogListener {
     /** The entry at which the last poll has stopped, because a poll cannot read the registered types itself. */
     private final AtomicReference<@Nullable LogEntry> entryNeedingTypes = new AtomicReference<>();
 
+    /** The messages that the scanner has found to be unwanted. Null while this listener polls for every message. */
+    private final AtomicReference<@Nullable Gap> unwanted = new AtomicReference<>();
+
     /** The messages that the next poll need not read. */
     private final AtomicReference<@Nullable Gap> gapToPass = new AtomicReference<>();
 
@@ -93,11 +99,35 @@ final class SharedListener<T> implements LogListener {
     }
 
     @Override
-    public void wakeAfter(Gap gap) {
-        if (gap.length() >= Dispatcher.MIN_PAGE_SIZE) {
-            gapToPass.set(gap);
+    public Optional<Gap> findEnd() {
+        return Optional.ofNullable(unwanted.get());
+    }
+
+    @Override
+    public void onPage(Gap end, List<LogEntry> page) {
+        Gap gap = end;
+        for (LogEntry entry : page) {
+            if (end.covers(entry)) {
+                continue;
+            }
+            // At another position than the next, messages were deleted, or replaced in a failover
+            if (entry.position() != gap.to() + 1 || invoker.wants(entry)) {
+                gapToPass.set(gap);
+                // The polls go on to the end of the log
+                unwanted.set(page.size() == TopicScanner.PAGE_SIZE ? null : Gap.after(page.get(page.size() - 1)));
+                stepper.act(dispatcher::wake);
+                return;
+            }
+            gap = new Gap(gap.from(), entry.position(), entry.key());
         }
-        wake();
+        unwanted.set(gap);
+    }
+
+    @Override
+    public Optional<Gap> takeUnsaved() {
+        return Optional.ofNullable(
+                        unwanted.getAndUpdate(gap -> gap == null ? null : new Gap(gap.to(), gap.to(), gap.lastKey())))
+                .filter(gap -> gap.length() > 0);
     }
 
     @Override
@@ -107,18 +137,28 @@ final class SharedListener<T> implements LogListener {
 
     @Override
     public void wake() {
-        if (isRegistered) {
+        if (isRegistered && unwanted.get() == null) {
             stepper.act(dispatcher::wake);
         }
     }
 
     @Override
-    public void check(TopicProgress progress) {
+    public boolean check(TopicProgress progress) {
         String name = invoker.name.name();
-        stepper.act(now -> dispatcher.setPaused(progress.findPauseCursor(name).isPresent()));
-        if (progress.pendingWorkOf(name).dueAt() <= progress.now()) {
-            wake();
-        }
+        boolean isPaused = progress.findPauseCursor(name).isPresent();
+        boolean polls = isPaused || invoker.hasWantedAll();
+        long stored = progress.positionOf(name, node());
+        boolean isBehind = stored < progress.head();
+        Gap former = unwanted.getAndUpdate(
+                gap -> polls ? null : gap != null && gap.includes(stored) ? gap : new Gap(stored, stored, null));
+        stepper.act(now -> {
+            dispatcher.setPaused(isPaused);
+            if (polls && (isBehind || former != null)
+                    || progress.pendingWorkOf(name).dueAt() <= progress.now()) {
+                dispatcher.wake(now);
+            }
+        });
+        return isBehind && !polls;
     }
 
     /** Runs at the end of each step. Returns the time at which the next step is due. */
@@ -170,7 +210,9 @@ final class SharedListener<T> implements LogListener {
      * @return false if the caller must assign the positions, because the listener is busy or the step has failed
      */
     boolean tryAssignPositionsAndPoll(int maximum, IntConsumer onAssigned) {
-        Poll poll = isRegistered ? stepper.<@Nullable Poll>take(dispatcher::nextPollIfIdle) : null;
+        Poll poll = isRegistered && unwanted.get() == null
+                ? stepper.<@Nullable Poll>take(dispatcher::nextPollIfIdle)
+                : null;
         return poll != null
                 && executePoll(
                         poll,
@@ -183,7 +225,7 @@ final class SharedListener<T> implements LogListener {
         Poll.Result result;
         try {
             Gap gap = gapToPass.getAndSet(null);
-            if (gap != null) {
+            if (gap != null && gap.length() >= Dispatcher.MIN_PAGE_SIZE) {
                 context.store().cursors().pass(Map.of(invoker.name, node()), gap);
             }
             LogEntry blocking = entryNeedingTypes.getAndSet(null);

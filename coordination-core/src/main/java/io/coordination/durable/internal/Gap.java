@@ -4,7 +4,7 @@ import io.coordination.durable.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages after one position of a log, up to another, of which a listener wants none.
+ * The messages after one position of a log, up to another, that need no more work of a listener.
  *
  * @param lastKey the key of the message at {@code to}, which shows whether a failover has replaced it; null if the gap is
  *     empty and that message was not read
@@ -25,8 +25,8 @@ public record Gap(long from, long to, @Nullable String lastKey) {
         return from <= position && position <= to;
     }
 
-    /** A key that is unknown matches any other. */
-    public boolean endsAt(long position, @Nullable String key) {
-        return position == to && (lastKey == null || key == null || lastKey.equals(key));
+    /** Whether the entry lies before the end of the gap, or is the message with which the gap ends. */
+    public boolean covers(LogEntry entry) {
+        return entry.position() < to || entry.position() == to && (lastKey == null || lastKey.equals(entry.key()));
     }
 }

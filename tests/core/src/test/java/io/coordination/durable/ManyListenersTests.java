@@ -13,7 +13,7 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.SimulatedShop.Instance;
-import io.coordination.durable.internal.TopicScanner;
+import io.coordination.durable.internal.Gap;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -286,15 +286,15 @@ class ManyListenersTests {
         String skipped = "(?s).*each wanted message is handled.*";
         return Stream.of(
                 new Mutation(
-                        "a listener passes a gap that it has not reached",
+                        "a gap includes a wanted message",
                         skipped,
-                        Mutant.of(InstanceListener.class, "current.endsAt(gap.to(), gap.lastKey())", "true")),
+                        Mutant.of(
+                                SharedListener.class,
+                                "Gap.after(page.get(page.size() - 1))",
+                                "new Gap(0, entry.position(), entry.key())")),
                 new Mutation(
                         "a gap continues in another log",
                         skipped,
-                        Mutant.of(
-                                TopicScanner.class,
-                                "gap.endsAt(entry.position(), entry.key())",
-                                "entry.position() == gap.to()")));
+                        Mutant.of(Gap.class, "lastKey.equals(entry.key())", "true")));
     }
 }
