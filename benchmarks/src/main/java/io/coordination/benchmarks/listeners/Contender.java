@@ -39,6 +39,13 @@ enum Contender {
         return new Shop(instance, instance, setup.publishers(), instance.bean(Entities.class)::persistOrder);
     }
 
+    Shop startWithOtherListeners(Setup setup, Instances instances, Store store) throws IOException {
+        Instance instance = instances.start(
+                properties(setup, store, "_many"),
+                Stream.concat(beans(), Stream.of(OtherListeners.class)).toArray(Class<?>[]::new));
+        return new Shop(instance, instance, setup.publishers());
+    }
+
     private List<String> properties(Setup setup, Store store, String databaseSuffix) throws IOException {
         String database = name().toLowerCase(Locale.ROOT) + databaseSuffix;
         return switch (this) {

@@ -88,9 +88,25 @@ public final class ListenersSuite {
                 page.addParagraph(
                         "The publisher and the handler each persist an entity, which Hibernate inserts during the commit.");
             }
+            shops.clear();
+            measureManyListeners(setup);
         }
         ratios.addTo(page);
         return page;
+    }
+
+    private void measureManyListeners(Setup setup) throws Exception {
+        try (Instances instances = new Instances()) {
+            for (Store store : DATABASES) {
+                for (Contender contender : List.of(Contender.STARTER, Contender.MODULITH)) {
+                    shops.put(contender.labelOn(store), contender.startWithOtherListeners(setup, instances, store));
+                }
+            }
+            warmUp();
+            measurePublishing(Handler.INSERT, (OtherListeners.COUNT + 1) + " listeners");
+            page.addParagraph(
+                    "One listener inserts the shipment. The others listen to another type, with the starter on the same topic.");
+        }
     }
 
     private void describeSetup(Setup setup) {
@@ -199,6 +215,7 @@ public final class ListenersSuite {
     private void addRatio(Rates rates, Store store) {
         String best = Stream.of(Contender.MODULITH, Contender.DB_SCHEDULER)
                 .map(peer -> peer.labelOn(store))
+                .filter(rates.labels()::contains)
                 .max(Comparator.comparingDouble(label -> rates.of(label).median()))
                 .orElseThrow();
         ratios.add(
