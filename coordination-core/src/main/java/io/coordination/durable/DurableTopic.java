@@ -116,8 +116,7 @@ final class DurableTopic {
     }
 
     void wakeExcept(@Nullable LogListener polling) {
-        listeners.stream().filter(listener -> !listener.equals(polling)).forEach(LogListener::wake);
-        scanner.request(listeners, List.of());
+        scanner.request(listeners.stream().filter(listener -> !listener.equals(polling) && !listener.tryReadAlone()).toList(), List.of());
     }
 
     private void deleteHandledMessages() {
@@ -200,9 +199,7 @@ final class DurableTopic {
                 behind.add(listener);
             }
         }
-        if (!behind.isEmpty()) {
-            scanner.request(behind, behind);
-        }
+        scanner.request(behind, behind);
     }
 
     /** Advances the start position of the log past the handled messages. Returns the position up to which there are some. */

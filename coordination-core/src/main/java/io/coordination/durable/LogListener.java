@@ -21,8 +21,8 @@ sealed interface LogListener extends TopicScanner.Listener permits InstanceListe
     /** Whether the listener knows where to continue. */
     boolean isRegistered();
 
-    /** Called when the log has new messages, before the scanner reads them. */
-    default void wake() {}
+    /** Called when the log has new messages. Returns false if the listener leaves the reading to the scanner. */
+default boolean tryReadAlone() { return false; }
 
     /** Checks for work whose wake-up was lost. Returns whether the scanner may have something to read or to save. */
     boolean check(TopicProgress progress);

@@ -136,11 +136,11 @@ final class SharedListener<T> implements LogListener {
     }
 
     @Override
-    public void wake() {
-        if (isRegistered && unwanted.get() == null) {
-            stepper.act(dispatcher::wake);
-        }
-    }
+    public boolean tryReadAlone() {
+boolean polls = isRegistered && unwanted.get() == null;
+if (polls) { stepper.act(dispatcher::wake); }
+return polls;
+}
 
     @Override
     public boolean check(TopicProgress progress) {

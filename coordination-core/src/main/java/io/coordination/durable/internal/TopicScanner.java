@@ -56,7 +56,7 @@ public final class TopicScanner {
     public void request(List<? extends Listener> read, List<? extends Listener> save) {
         toRead.addAll(read);
         toSave.addAll(save);
-        task.request();
+if (!read.isEmpty() || !save.isEmpty()) { task.request(); }
     }
 
     private void run() {
