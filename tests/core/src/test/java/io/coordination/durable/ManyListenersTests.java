@@ -131,7 +131,7 @@ class ManyListenersTests {
                 .toList();
     }
 
-    private List<String> recordStoreCalls(int listeners, boolean isOnce) {
+    private List<String> recordWork(int listeners, boolean isOnce) {
         Instance instance = start("a", listeners(listeners, isOnce));
         for (int i = 0; i < 30; i++) {
             publish(instance, Sold::new);
@@ -139,13 +139,13 @@ class ManyListenersTests {
         }
         shop.drain();
         assertThat(handled.get(isOnce ? "listener0" : "listener0a")).isEqualTo(published);
-        return shop.storeCalls;
+        return shop.work;
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void listenersThatWantNothingAddNoCallsOfTheDatabase(boolean isOnce) {
-        assertThat(recordStoreCalls(48, isOnce)).isEqualTo(new ManyListenersTests().recordStoreCalls(2, isOnce));
+    void listenersThatWantNothingNeedNoThreadAndNoStatement(boolean isOnce) {
+        assertThat(recordWork(48, isOnce)).isEqualTo(new ManyListenersTests().recordWork(2, isOnce));
     }
 
     @ParameterizedTest

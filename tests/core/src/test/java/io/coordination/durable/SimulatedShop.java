@@ -78,8 +78,8 @@ final class SimulatedShop {
     /** The orders whose shipment has been committed. */
     final List<String> shipments = new ArrayList<>();
 
-    /** The names of the methods of the tables that the instances have called. */
-    final List<String> storeCalls = new ArrayList<>();
+    /** The methods of the tables that the instances have called, and "thread" for each task of a listener. */
+    final List<String> work = new ArrayList<>();
 
     /** Applies to the instances that start afterwards. */
     boolean hasStrictTypes;
@@ -201,7 +201,10 @@ final class SimulatedShop {
                     tableProblem,
                     new Observers<>(List.of()),
                     deadLetters::add,
-                    call -> scheduler.at(time.nanos() + CALL_DELAY.toNanos(), call),
+                    call -> {
+work.add("thread");
+scheduler.at(time.nanos() + CALL_DELAY.toNanos(), call);
+},
                     time,
                     scheduler,
                     INSTANCE_TIMEOUT,
@@ -239,7 +242,7 @@ final class SimulatedShop {
                         if (isDead) {
                             throw new IllegalStateException("The process has ended.");
                         }
-                        storeCalls.add(method.getName());
+                        work.add(method.getName());
                         try {
                             return method.invoke(target, arguments);
                         } catch (InvocationTargetException failure) {
