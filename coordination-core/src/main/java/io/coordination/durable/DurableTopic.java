@@ -116,7 +116,11 @@ final class DurableTopic {
     }
 
     void wakeExcept(@Nullable LogListener polling) {
-        scanner.request(listeners.stream().filter(listener -> !listener.equals(polling) && !listener.tryReadAlone()).toList(), List.of());
+        scanner.request(
+                listeners.stream()
+                        .filter(listener -> !listener.equals(polling) && !listener.tryReadAlone())
+                        .toList(),
+                List.of());
     }
 
     private void deleteHandledMessages() {

@@ -22,7 +22,9 @@ sealed interface LogListener extends TopicScanner.Listener permits InstanceListe
     boolean isRegistered();
 
     /** Called when the log has new messages. Returns false if the listener leaves the reading to the scanner. */
-default boolean tryReadAlone() { return false; }
+    default boolean tryReadAlone() {
+        return false;
+    }
 
     /** Checks for work whose wake-up was lost. Returns whether the scanner may have something to read or to save. */
     boolean check(TopicProgress progress);

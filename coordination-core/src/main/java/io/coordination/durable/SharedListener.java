@@ -137,10 +137,12 @@ final class SharedListener<T> implements LogListener {
 
     @Override
     public boolean tryReadAlone() {
-boolean polls = isRegistered && unwanted.get() == null;
-if (polls) { stepper.act(dispatcher::wake); }
-return polls;
-}
+        boolean polls = isRegistered && unwanted.get() == null;
+        if (polls) {
+            stepper.act(dispatcher::wake);
+        }
+        return polls;
+    }
 
     @Override
     public boolean check(TopicProgress progress) {

@@ -56,7 +56,9 @@ public final class TopicScanner {
     public void request(List<? extends Listener> read, List<? extends Listener> save) {
         toRead.addAll(read);
         toSave.addAll(save);
-if (!read.isEmpty() || !save.isEmpty()) { task.request(); }
+        if (!read.isEmpty() || !save.isEmpty()) {
+            task.request();
+        }
     }
 
     private void run() {

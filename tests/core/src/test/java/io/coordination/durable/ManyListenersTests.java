@@ -52,6 +52,9 @@ class ManyListenersTests {
     private static final List<Class<? extends Event>> TYPES =
             List.of(Sold.class, Paid.class, Refunded.class, Event.class);
 
+    private static final List<String> FAILING_CALLS =
+            List.of("read", "pass", "assignPositions", "runExclusively", "assignPositionsAndRunExclusively");
+
     private static final PayloadCodec CODEC = new PayloadCodec() {
         @Override
         public byte[] write(Object value) {
@@ -225,7 +228,7 @@ class ManyListenersTests {
         IntStream.range(0, Seeds.outOf(300)).forEach(seed -> new ManyListenersTests().walk(seed));
     }
 
-    /** One instance runs throughout. Others start, stop and are killed, while listeners fail and are paused. */
+    /** One instance runs throughout. Others start, stop and are killed, while listeners and the database fail. */
     private void walk(long seed) {
         random.setSeed(seed);
         areListenersFailing = true;
@@ -260,10 +263,12 @@ class ManyListenersTests {
                     shop.tables.transactions.run(() -> IntStream.range(0, count).forEach(i -> publish(instance, type)));
                 }
             }
+            shop.isFailing = method -> FAILING_CALLS.contains(method) && random.nextInt(6) == 0;
             shop.advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 30 : 1_500)));
+            shop.isFailing = method -> false;
         }
         listeners.forEach(listener -> instances.get(0).topics.pauses.resume(listener.name()));
-        shop.drain();
+        shop.advanceUntil(() -> shop.tables.messages().findAny().isEmpty());
 
         for (Listener listener : listeners) {
             assertThat(handled.get(listener.name() + (listener.isOnce() ? "" : "first")))

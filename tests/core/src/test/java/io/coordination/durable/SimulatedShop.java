@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -83,6 +84,9 @@ final class SimulatedShop {
 
     /** Applies to the instances that start afterwards. */
     boolean hasStrictTypes;
+
+    /** Decides by the name of a method of the tables whether its call fails. */
+    Predicate<String> isFailing = method -> false;
 
     private final LocalLeaseStore lockStore = new LocalLeaseStore(time);
     private long incarnation;
@@ -202,9 +206,9 @@ final class SimulatedShop {
                     new Observers<>(List.of()),
                     deadLetters::add,
                     call -> {
-work.add("thread");
-scheduler.at(time.nanos() + CALL_DELAY.toNanos(), call);
-},
+                        work.add("thread");
+                        scheduler.at(time.nanos() + CALL_DELAY.toNanos(), call);
+                    },
                     time,
                     scheduler,
                     INSTANCE_TIMEOUT,
@@ -243,6 +247,9 @@ scheduler.at(time.nanos() + CALL_DELAY.toNanos(), call);
                             throw new IllegalStateException("The process has ended.");
                         }
                         work.add(method.getName());
+                        if (isFailing.test(method.getName())) {
+                            throw new IllegalStateException("The database is unavailable.");
+                        }
                         try {
                             return method.invoke(target, arguments);
                         } catch (InvocationTargetException failure) {
