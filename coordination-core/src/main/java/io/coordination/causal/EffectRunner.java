@@ -33,7 +33,6 @@ final class EffectRunner implements BroadcastEffects {
     private final ProcessId self;
     private final @Nullable Channel channel;
     private final Stepper stepper;
-    private final Executor workers;
     private final Observers<MessageObserver> observers;
     private final StateTransfers transfers;
 
@@ -48,7 +47,6 @@ final class EffectRunner implements BroadcastEffects {
         this.observers = call.observers();
         this.self = self;
         this.channel = channel;
-        this.workers = workers;
         broadcast = new Broadcast(self, settings, this);
         publications = new PublicationQueue(broadcast, settings);
         queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::onHandled);
@@ -164,7 +162,7 @@ final class EffectRunner implements BroadcastEffects {
 
     @Override
     public void onDeparted(ProcessId process) {
-        queues.inboxes().forEach(inbox -> runOnWorkerAfterStep(() -> inbox.forget(process)));
+        queues.inboxes().forEach(inbox -> queues.runOnWorkerAfterStep(() -> inbox.forget(process)));
     }
 
     @Override
@@ -177,20 +175,7 @@ final class EffectRunner implements BroadcastEffects {
         if (publication.confirmed.getNumberOfDependents() == 0) {
             publication.confirmed.complete(publication.id());
         } else {
-            runOnWorker(() -> publication.confirmed.complete(publication.id()));
-        }
-    }
-
-    void runOnWorkerAfterStep(Runnable task) {
-        stepper.afterwards(() -> runOnWorker(task));
-    }
-
-    private void runOnWorker(Runnable task) {
-        try {
-            workers.execute(task);
-        } catch (RuntimeException | Error rejected) {
-            // No thread is available. Run the task on this thread, or callers would wait forever
-            task.run();
+            queues.runOnWorker(() -> publication.confirmed.complete(publication.id()));
         }
     }
 }

@@ -87,31 +87,24 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
         boolean isPlain = type == Body.class
                 || body.length() < Long.BYTES
                 || body.buffer().getLong() != MAGIC;
-        return isPlain ? new Envelope(message.id(), body, null) : new Reader(body).read(message.id());
+        return isPlain ? new Envelope(message.id(), body, null) : read(new WireReader(body), message.id());
     }
 
-    private static final class Reader extends WireReader {
-
-        Reader(Body body) {
-            super(body);
+    private static Envelope read(WireReader reader, MessageId enclosingId) throws MalformedMessageException {
+        reader.fixed();
+        int kind = reader.octet();
+        MessageId id = enclosingId;
+        String request = null;
+        if (kind == DURABLE) {
+            ProcessId sender = new ProcessId(reader.text(ProcessId.LONGEST_NODE_ID), reader.number(Long.MAX_VALUE));
+            id = new MessageId(sender, reader.number(Long.MAX_VALUE));
+        } else if (kind == REDELIVERY) {
+            request = reader.text(MAX_REQUEST_LENGTH);
+        } else {
+            throw reader.malformed("an envelope of kind " + kind + ", which only a later version supports");
         }
-
-        Envelope read(MessageId enclosingId) throws MalformedMessageException {
-            fixed();
-            int kind = octet();
-            MessageId id = enclosingId;
-            String request = null;
-            if (kind == DURABLE) {
-                ProcessId sender = new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
-                id = new MessageId(sender, number(Long.MAX_VALUE));
-            } else if (kind == REDELIVERY) {
-                request = text(MAX_REQUEST_LENGTH);
-            } else {
-                throw malformed("an envelope of kind " + kind + ", which only a later version supports");
-            }
-            Envelope envelope = new Envelope(id, Body.of(bytes(MessageSettings.LARGEST_PAYLOAD)), request);
-            end();
-            return envelope;
-        }
+        Envelope envelope = new Envelope(id, Body.of(reader.bytes(MessageSettings.LARGEST_PAYLOAD)), request);
+        reader.end();
+        return envelope;
     }
 }

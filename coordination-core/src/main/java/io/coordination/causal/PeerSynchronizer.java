@@ -225,7 +225,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private void failDeferred(Publication deferred) {
         String detail = "This instance is shutting down, and has not joined since it started.";
-        effects.runOnWorkerAfterStep(() -> deferred.confirmed.completeExceptionally(
+        queues.runOnWorkerAfterStep(() -> deferred.confirmed.completeExceptionally(
                 refusalFactory.create(deferred.topic, Reason.CLOSED, detail, null)));
     }
 
@@ -296,7 +296,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private void fail(Publication publication, String problem) {
-        effects.runOnWorkerAfterStep(() ->
+        queues.runOnWorkerAfterStep(() ->
                 publication.confirmed.completeExceptionally(new NotConfirmedException(publication.id(), problem)));
     }
 }

@@ -4,6 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.runtime.SanitizingLogger;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -50,11 +51,9 @@ record StateTransfers(ProcessId self, PayloadSerializer serializer) {
     }
 
     private void snapshot(Subscriber<?> subscriber, Map<String, byte[]> snapshots) {
-        StateTransfer<?> transfer = subscriber.transfer();
+        StateTransfer<?> transfer = Objects.requireNonNull(subscriber.transfer());
         try {
-            if (transfer != null) {
-                snapshots.put(subscriber.name(), serializer.write(transfer.snapshot()));
-            }
+            snapshots.put(subscriber.name(), serializer.write(transfer.snapshot()));
         } catch (Throwable failure) {
             log.error(
                     "The subscriber {} failed to take a snapshot."

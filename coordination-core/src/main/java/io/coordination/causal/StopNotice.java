@@ -21,7 +21,7 @@ sealed interface StopNotice {
     Body write();
 
     static StopNotice read(Body body) throws MalformedMessageException {
-        WireReader reader = new WireReader(body) {};
+        WireReader reader = new WireReader(body);
         StopNotice notice = switch (reader.octet()) {
             case STOPPED -> new Stopped();
             case HANDLED_BY_RUNNING ->

@@ -156,13 +156,21 @@ final class SubscriberQueues {
     /** Completes the future on another thread, because dependent code may block on the synchronizer. */
     private void completeIfFinished() {
         if (isClosed && !finished.isDone() && queues.stream().allMatch(SubscriberQueues::isIdle)) {
-            stepper.afterwards(() -> {
-                try {
-                    workers.execute(() -> finished.complete(null));
-                } catch (RuntimeException | Error rejected) {
-                    finished.complete(null);
-                }
-            });
+            runOnWorkerAfterStep(() -> finished.complete(null));
+        }
+    }
+
+    void runOnWorkerAfterStep(Runnable task) {
+        stepper.afterwards(() -> runOnWorker(task));
+    }
+
+    /** Must be called outside a step. */
+    void runOnWorker(Runnable task) {
+        try {
+            workers.execute(task);
+        } catch (RuntimeException | Error rejected) {
+            // No thread is available. Run the task on this thread, or callers would wait forever
+            task.run();
         }
     }
 

@@ -56,8 +56,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
         long maxUnhandledBytes = builder.settings.unhandledBytes();
         committedMessages =
                 new CommittedMessages(target, refusalFactory, maxUnhandledBytes, CommittedMessages.Listener.NONE);
-        if (publishingByTopic.containsValue(Publishing.DURABLE)
-                || (builder.isDurable != null && builder.outbox != null)) {
+        hasDurableTopic = publishingByTopic.containsValue(Publishing.DURABLE);
+        if (hasDurableTopic || (builder.isDurable != null && builder.outbox != null)) {
             Outbox outbox = Objects.requireNonNull(
                     builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
             Scheduler scheduler =
@@ -86,7 +86,6 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
             abandonedMessages = null;
         }
         shutdownTimeout = builder.shutdownTimeout;
-        hasDurableTopic = publishingByTopic.containsValue(Publishing.DURABLE);
     }
 
     @Override
@@ -117,7 +116,6 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
     }
 
     private CompletionStage<MessageId> publishAfterCommit(String topic, Body payload, PublishOptions options) {
-
         PendingMessage message = new PendingMessage(topic, payload, options, committedMessages.capacity);
         Runnable unregister =
                 transactions.afterCompletion(isCommitted -> committedMessages.onTransactionEnded(message, isCommitted));
@@ -130,7 +128,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
                 throw refused;
             }
         } else if (committedMessages.isEmpty()) {
-            return target.publish(message.topic(), message.payload(), message.options());
+            return target.publish(topic, payload, options);
         } else {
             // Queue behind any messages that the caller has committed earlier
             message.reserveCapacity();

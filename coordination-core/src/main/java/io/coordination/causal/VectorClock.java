@@ -94,10 +94,8 @@ public final class VectorClock {
         }
         requireName(member);
         int insertionPoint = -index - 1;
-        String[] newNames = new String[names.length + 1];
-        long[] newCounts = new long[names.length + 1];
-        System.arraycopy(names, 0, newNames, 0, insertionPoint);
-        System.arraycopy(counts, 0, newCounts, 0, insertionPoint);
+        String[] newNames = Arrays.copyOf(names, names.length + 1);
+        long[] newCounts = Arrays.copyOf(counts, names.length + 1);
         newNames[insertionPoint] = member;
         newCounts[insertionPoint] = count;
         System.arraycopy(names, insertionPoint, newNames, insertionPoint + 1, names.length - insertionPoint);
@@ -124,10 +122,8 @@ public final class VectorClock {
         if (index < 0) {
             return this;
         }
-        String[] remainingNames = new String[names.length - 1];
-        long[] remainingCounts = new long[names.length - 1];
-        System.arraycopy(names, 0, remainingNames, 0, index);
-        System.arraycopy(counts, 0, remainingCounts, 0, index);
+        String[] remainingNames = Arrays.copyOf(names, names.length - 1);
+        long[] remainingCounts = Arrays.copyOf(counts, names.length - 1);
         System.arraycopy(names, index + 1, remainingNames, index, remainingNames.length - index);
         System.arraycopy(counts, index + 1, remainingCounts, index, remainingNames.length - index);
         return new VectorClock(remainingNames, remainingCounts);
@@ -144,10 +140,7 @@ public final class VectorClock {
         if (counts.length == 0) {
             return other;
         }
-        if (Arrays.equals(names, other.names)) {
-            return mergeSameMembers(other);
-        }
-        return mergeDifferentMembers(other);
+        return Arrays.equals(names, other.names) ? mergeSameMembers(other) : mergeDifferentMembers(other);
     }
 
     private VectorClock mergeSameMembers(VectorClock other) {

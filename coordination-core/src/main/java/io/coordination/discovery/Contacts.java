@@ -74,13 +74,9 @@ final class Contacts {
         String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
         Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));
         Encryption tls = new Encryption.Tls(key.forPeer(fingerprint, security.sslEngineFactory()));
-        return new Contact(process, addresses(details), secret, tls);
-    }
-
-    private List<URI> addresses(RegistrationDetails details) {
         List<URI> addresses = new ArrayList<>(directTransport.toDial(details.addresses()));
         addresses.add(details.addressInStore());
-        return addresses;
+        return new Contact(process, addresses, secret, tls);
     }
 
     /**

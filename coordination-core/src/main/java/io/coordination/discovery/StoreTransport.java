@@ -69,7 +69,6 @@ final class StoreTransport implements Transport {
     /** The overhead counted for each packet in addition to its bytes. */
     private static final int PACKET_OVERHEAD = 128;
 
-    private static final int PACKET_LENGTH_LIMIT = 8_000;
     private static final int MAX_PIPES = 4 * Roster.MAX_INSTANCES;
     private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
     private static final String MORE = "more";
@@ -178,7 +177,7 @@ final class StoreTransport implements Transport {
 
     private void received(String text, Acceptor acceptor) {
         Matcher packet = PACKET.matcher(text);
-        if (text.length() >= PACKET_LENGTH_LIMIT || !packet.matches()) {
+        if (text.length() > Mailbox.Packet.MAXIMUM_LENGTH || !packet.matches()) {
             log.debug("Dropped a message from the store that is not a valid packet");
             return;
         }
