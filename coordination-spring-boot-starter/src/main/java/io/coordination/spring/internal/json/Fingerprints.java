@@ -54,8 +54,7 @@ public final class Fingerprints {
                 date -> Long.toString(((Date) date).getTime()),
                 Calendar.class,
                 calendar -> Long.toString(((Calendar) calendar).getTimeInMillis()));
-        this.fingerprintMapper =
-                mapper.forFingerprints().convertingValues(converters).convertingKeys(converters);
+        this.fingerprintMapper = mapper.forFingerprints(converters).convertingValues(converters);
     }
 
     /** Null properties are ignored, so that a new version can add a property. */

@@ -56,16 +56,12 @@ public final class Jackson2Mapper implements Mapper {
 
     private final ObjectMapper mapper;
 
-    /** The application's setting, which the fingerprints of earlier releases depend on. */
-    private final boolean writesContextTimeZone;
-
     /** The application's mapper. */
     private final ObjectMapper original;
 
     private Jackson2Mapper(ObjectMapper mapper, ObjectMapper original) {
         this.original = original;
         this.mapper = mapper;
-        this.writesContextTimeZone = original.isEnabled(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE);
     }
 
     private Mapper derive(Consumer<ObjectMapper> change) {
@@ -136,28 +132,26 @@ public final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public Mapper forFingerprints() {
+    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> keyConverters) {
+        SimpleModule module = new SimpleModule("coordination-keys");
+        keyConverters.forEach((type, converter) -> module.addKeySerializer(type, new StringValueSerializer(converter) {
+            @Override
+            public void serialize(Object key, JsonGenerator json, SerializerProvider context) throws IOException {
+                json.writeFieldName(converter.apply(key));
+            }
+        }));
+        // The fingerprints of earlier releases depend on this setting of the application
+        boolean writesContextTimeZone = original.isEnabled(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE);
         return derive(
                 copy -> copy.configure(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE, writesContextTimeZone)
-                        .setPropertyNamingStrategy(new LowerCaseStrategy()));
+                        .setPropertyNamingStrategy(new LowerCaseStrategy())
+                        .registerModule(module));
     }
 
     @Override
     public Mapper convertingValues(Map<Class<?>, Function<Object, String>> converters) {
         SimpleModule module = new SimpleModule("coordination-values");
         converters.forEach((type, converter) -> module.addSerializer(type, new StringValueSerializer(converter)));
-        return derive(copy -> copy.registerModule(module));
-    }
-
-    @Override
-    public Mapper convertingKeys(Map<Class<?>, Function<Object, String>> converters) {
-        SimpleModule module = new SimpleModule("coordination-keys");
-        converters.forEach((type, converter) -> module.addKeySerializer(type, new StringValueSerializer(converter) {
-            @Override
-            public void serialize(Object key, JsonGenerator json, SerializerProvider context) throws IOException {
-                json.writeFieldName(converter.apply(key));
-            }
-        }));
         return derive(copy -> copy.registerModule(module));
     }
 

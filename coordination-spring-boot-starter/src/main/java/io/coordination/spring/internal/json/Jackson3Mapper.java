@@ -116,31 +116,27 @@ public final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public Mapper forFingerprints() {
+    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> keyConverters) {
+        SimpleModule module = new SimpleModule("coordination-keys");
+        keyConverters.forEach((type, converter) -> module.addKeySerializer(type, new StringValueSerializer(converter) {
+            @Override
+            public void serialize(Object key, JsonGenerator json, SerializationContext context) {
+                json.writeName(converter.apply(key));
+            }
+        }));
         // The fingerprints of earlier releases depend on this setting of the application
         boolean writesContextTimeZone =
                 original.serializationConfig().isEnabled(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE);
         return derive(mapper.rebuild()
                 .configure(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE, writesContextTimeZone)
-                .propertyNamingStrategy(new LowerCaseStrategy()));
+                .propertyNamingStrategy(new LowerCaseStrategy())
+                .addModule(module));
     }
 
     @Override
     public Mapper convertingValues(Map<Class<?>, Function<Object, String>> converters) {
         SimpleModule module = new SimpleModule("coordination-values");
         converters.forEach((type, converter) -> module.addSerializer(type, new StringValueSerializer(converter)));
-        return derive(mapper.rebuild().addModule(module));
-    }
-
-    @Override
-    public Mapper convertingKeys(Map<Class<?>, Function<Object, String>> converters) {
-        SimpleModule module = new SimpleModule("coordination-keys");
-        converters.forEach((type, converter) -> module.addKeySerializer(type, new StringValueSerializer(converter) {
-            @Override
-            public void serialize(Object key, JsonGenerator json, SerializationContext context) {
-                json.writeName(converter.apply(key));
-            }
-        }));
         return derive(mapper.rebuild().addModule(module));
     }
 

@@ -90,15 +90,12 @@ public interface Mapper {
 
     /**
      * Returns a mapper that writes property names in lower case, and times in the application's time zone if it has
-     * one.
+     * one. It converts map keys of the given classes to strings with the given functions.
      */
-    Mapper forFingerprints();
+    Mapper forFingerprints(Map<Class<?>, Function<Object, String>> keyConverters);
 
     /** Returns a mapper that converts values of the given classes to strings with the given functions. */
     Mapper convertingValues(Map<Class<?>, Function<Object, String>> converters);
-
-    /** Like {@link #convertingValues}, for the keys of maps. */
-    Mapper convertingKeys(Map<Class<?>, Function<Object, String>> converters);
 
     /** Returns a mapper that writes every property that can be set, even if it is null or empty, and no other. */
     Mapper writingAllFields();

@@ -62,15 +62,14 @@ final class ScalarClasses {
 
     ScalarClasses(Mapper mapper) {
         this.mapper = mapper;
-        Function<Object, String> mark = value -> MARK
-                + (contains(value.getClass()) ? (char) (FIRST_LETTER + CLASSES.indexOf(value.getClass())) : UNCHANGED);
+        Function<Object, String> mark = value -> MARK + letterOf(value.getClass());
         this.markingMapper = SingletonSupplier.of(() ->
                 mapper.convertingValues(CLASSES.stream().collect(Collectors.toMap(type -> type, type -> mark))))
                 ::obtain;
     }
 
-    private static boolean contains(Class<?> type) {
-        return CLASSES.contains(type);
+    private static char letterOf(Class<?> type) {
+        return CLASSES.contains(type) ? (char) (FIRST_LETTER + CLASSES.indexOf(type)) : UNCHANGED;
     }
 
     /** Returns the letters for the scalars whose classes differ in the copy, or an empty string if there are none. */

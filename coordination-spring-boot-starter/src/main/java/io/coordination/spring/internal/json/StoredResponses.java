@@ -19,7 +19,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.method.HandlerMethod;
 
 /** Converts a {@code ResponseEntity}, which Jackson cannot read, to the form in which the journal stores it and back. */
-public final class StoredResponses {
+public record StoredResponses(Mapper mapper) {
 
     /** Compared by name, because spring-web is optional. */
     private static final String RESPONSE_ENTITY = "org.springframework.http.ResponseEntity";
@@ -37,12 +37,6 @@ public final class StoredResponses {
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?i).*(authorization|authentication-info|cookie|secret|password|jwt|session-?id).*"
                     + "|(x-)?token|.*(auth|access|refresh|\\bid|session|security|csrf|xsrf|api)[-_]?(token|key)");
-
-    private final Mapper mapper;
-
-    public StoredResponses(Mapper mapper) {
-        this.mapper = mapper;
-    }
 
     /** Returns the type under which the journal stores the method's result. */
     public static Type withViewOf(Method method, Type result) {
