@@ -119,7 +119,7 @@ final class RedisStorage implements CacheStorage {
     public Slot slot(CacheRegion region, Object key) {
         Region own = (Region) region;
         return new RedisSlot(
-                own, key, hasCallingThread(own) ? redisKeyOf(target, key) : own.prefix() + withoutPrefix(key));
+                this, own, key, hasCallingThread(own) ? redisKeyOf(target, key) : own.prefix() + withoutPrefix(key));
     }
 
     private boolean hasCallingThread(Region region) {
@@ -279,22 +279,7 @@ final class RedisStorage implements CacheStorage {
         }
     }
 
-    private final class RedisSlot implements Slot {
-
-        private final Region region;
-        private final Object key;
-        private final String redisKey;
-
-        RedisSlot(Region region, Object key, String redisKey) {
-            this.region = region;
-            this.key = key;
-            this.redisKey = redisKey;
-        }
-
-        @Override
-        public CacheRegion region() {
-            return region;
-        }
+    private record RedisSlot(RedisStorage storage, Region region, Object key, String redisKey) implements Slot {
 
         @Override
         public long keyHash() {
@@ -303,16 +288,17 @@ final class RedisStorage implements CacheStorage {
 
         @Override
         public Customization customization() {
-            return customization;
+            return storage.customization;
         }
 
         /** Returns a cache in which the key finds this entry. On a thread of another tenant, a custom class does not. */
         private Cache cache() {
             if (!region.isCustom) {
-                return region.at(redisKey, target.getCacheConfiguration());
+                return region.at(redisKey, storage.target.getCacheConfiguration());
             }
-            return hasCallingThread(region) && redisKeyOf(target, key).equals(redisKey)
-                    ? target
+            return storage.hasCallingThread(region)
+                            && redisKeyOf(storage.target, key).equals(redisKey)
+                    ? storage.target
                     : new NoOpCache(region.name);
         }
 
@@ -324,7 +310,7 @@ final class RedisStorage implements CacheStorage {
         @Override
         public Duration timeToLive(@Nullable Object value) {
             Duration configured =
-                    target.getCacheConfiguration().getTtlFunction().getTimeToLive(key, value);
+                    storage.target.getCacheConfiguration().getTtlFunction().getTimeToLive(key, value);
             return configured.compareTo(Duration.ZERO) > 0
                     ? configured
                     : region.isCustom ? UNKNOWN_TIME_TO_LIVE : FOREVER;
@@ -332,7 +318,8 @@ final class RedisStorage implements CacheStorage {
 
         @Override
         public ValueSnapshot snapshot(Object value) {
-            SerializationPair<Object> values = target.getCacheConfiguration().getValueSerializationPair();
+            SerializationPair<Object> values =
+                    storage.target.getCacheConfiguration().getValueSerializationPair();
             ByteBuffer state = values.write(value);
             return new ValueSnapshot(state, () -> values.read(state.duplicate()));
         }
@@ -355,8 +342,8 @@ final class RedisStorage implements CacheStorage {
                     awaitEarlierCommands();
                 });
             }
-            if (server != null) {
-                region.at(redisKey, target.getCacheConfiguration()).evictIfPresent("");
+            if (storage.server != null) {
+                region.at(redisKey, storage.target.getCacheConfiguration()).evictIfPresent("");
             }
         }
 

@@ -80,15 +80,14 @@ public final class ListenerMethods {
 
     /** Returns the location where each subscriber is declared, by subscriber name. */
     private Map<String, String> locations() {
-        Map<String, String> knownLocations = locations;
-        if (knownLocations == null) {
-            knownLocations = new HashMap<>();
+        if (locations == null) {
+            Map<String, String> ofBeans = new HashMap<>();
             for (String bean : beanFactory.getBeanNamesForType(Subscriber.class)) {
-                knownLocations.put(beanFactory.getBean(bean, Subscriber.class).name(), "the bean \"" + bean + "\"");
+                ofBeans.put(beanFactory.getBean(bean, Subscriber.class).name(), "the bean \"" + bean + "\"");
             }
-            locations = knownLocations;
+            locations = ofBeans;
         }
-        return knownLocations;
+        return locations;
     }
 
     /** Returns null if the method is invalid, and adds the reasons to {@code problems}. */

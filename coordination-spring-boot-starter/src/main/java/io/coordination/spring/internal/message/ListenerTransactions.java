@@ -30,8 +30,13 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.util.ClassUtils;
 
-/** Makes the transaction that records a listener's message the one that the listener's method declares. */
-final class ListenerTransactions {
+/**
+ * Makes the transaction that records a listener's message the one that the listener's method declares.
+ *
+ * @param onMismatch is told which part of the declaration cannot be honored, and the remedy
+ */
+record ListenerTransactions(
+        ListableBeanFactory beans, Method method, Class<?> targetClass, Consumer<String> onMismatch) {
 
     private record Handler(MessageHandler<Object> target, ListenerTransaction transaction)
             implements MessageHandler<Object>, ListenerTransaction.Declarer {
@@ -77,20 +82,6 @@ final class ListenerTransactions {
 
     private static final boolean HAS_HIBERNATE =
             ClassUtils.isPresent("org.hibernate.Session", ListenerTransactions.class.getClassLoader());
-
-    private final ListableBeanFactory beans;
-    private final Method method;
-    private final Class<?> targetClass;
-    private final Consumer<String> onMismatch;
-
-    /** @param onMismatch is told which part of the declaration cannot be honored, and the remedy */
-    public ListenerTransactions(
-            ListableBeanFactory beans, Method method, Class<?> targetClass, Consumer<String> onMismatch) {
-        this.beans = beans;
-        this.method = method;
-        this.targetClass = targetClass;
-        this.onMismatch = onMismatch;
-    }
 
     /** Returns a handler that declares the method's transaction, or the given one if there is none to declare. */
     public MessageHandler<Object> declare(String name, MessageHandler<Object> handler, @Nullable Inbox inbox) {
