@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -121,41 +122,26 @@ public final class BacklogMeters implements SmartLifecycle {
         Meters meters = new Meters(registry, MessageMeters.PREFIX)
                 .with("topic", key.topic)
                 .with("listener", key.listener);
+        var stats = new StatusMeters<>(meters, this, source -> source.currentStats(key));
         return List.of(
-                meters.gauge(
-                        "backlog",
-                        "Durable messages waiting for a listener",
-                        this,
-                        gaugeFunction(key, BacklogStats::messages)),
-                meters.timeGauge(
-                        "backlog.age",
-                        "Age of the oldest waiting message",
-                        this,
-                        gaugeFunction(key, BacklogStats::ageNanos)),
-                meters.gauge(
-                        "dead.letters.stored",
-                        "Dead letters in the database",
-                        this,
-                        gaugeFunction(key, BacklogStats::deadLetters)),
-                meters.gauge(
-                        "listener.paused",
-                        "1 if the listener is paused",
-                        this,
-                        gaugeFunction(key, stats -> stats.isPaused() ? 1 : 0)));
+                stats.gauge("backlog", "Durable messages waiting for a listener", orNaN(BacklogStats::messages)),
+                stats.timeGauge("backlog.age", "Age of the oldest waiting message", orNaN(BacklogStats::ageNanos)),
+                stats.gauge("dead.letters.stored", "Dead letters in the database", orNaN(BacklogStats::deadLetters)),
+                stats.gauge("listener.paused", "1 if the listener is paused", orNaN(now -> now.isPaused() ? 1 : 0)));
     }
 
     /**
-     * Reports NaN for outdated readings, so that an instance that cannot reach the database does not contradict the
+     * Returns nothing for an outdated reading, so that an instance that cannot reach the database does not contradict the
      * other instances for long.
      */
-    private static ToDoubleFunction<BacklogMeters> gaugeFunction(
-            ListenerKey key, ToDoubleFunction<BacklogStats> value) {
-        return meters -> {
-            Reading reading = meters.latest;
-            BacklogStats stats = reading.stats.get(key);
-            boolean isOutdated = meters.time.nanos() - reading.atNanos > MAX_AGE_NANOS;
-            return stats == null || isOutdated ? Double.NaN : value.applyAsDouble(stats);
-        };
+    private Optional<BacklogStats> currentStats(ListenerKey key) {
+        Reading reading = latest;
+        boolean isOutdated = time.nanos() - reading.atNanos > MAX_AGE_NANOS;
+        return isOutdated ? Optional.empty() : Optional.ofNullable(reading.stats.get(key));
+    }
+
+    private static ToDoubleFunction<Optional<BacklogStats>> orNaN(ToDoubleFunction<BacklogStats> value) {
+        return stats -> stats.map(value::applyAsDouble).orElse(Double.NaN);
     }
 
     /** Polls the backlogs repeatedly from start until stop. */

@@ -6,6 +6,7 @@ import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.Leader;
 import io.coordination.lock.FencingToken;
+import io.coordination.spring.internal.monitoring.ReportText;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Objects;
@@ -18,30 +19,17 @@ public final class ElectionMeters implements ElectionObserver {
 
     /** Registers the meters. Earlier elections are not counted. */
     public void bindTo(MeterRegistry registry, InstanceCoordinator coordinator) {
-        Meters electionMeters = new Meters(registry, "coordination.election.");
-        meters = electionMeters;
-        coordinator
-                .groups()
-                .forEach(status -> bind(electionMeters.with("group", status.group()), coordinator, status.group()));
+        meters = new Meters(registry, "coordination.election.");
+        coordinator.groups().forEach(status -> bindGroup(coordinator, status.group()));
     }
 
     void bindGroup(InstanceCoordinator coordinator, String group) {
-        bind(Objects.requireNonNull(meters).with("group", group), coordinator, group);
-    }
-
-    private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
-        meters.gauge(
+        Meters groupMeters = Objects.requireNonNull(meters).with("group", group);
+        groupMeters.gauge(
                 "leader", "1 if this instance leads the group", coordinator, source -> source.isLeader(group) ? 1 : 0);
-        meters.gauge(
-                "term",
-                "The current term, which increases with each leader",
-                coordinator,
-                source -> term(source.status(group)));
-        meters.timeGauge(
-                "without.leader",
-                "How long the group has had no leader",
-                coordinator,
-                source -> nanosWithoutLeader(source.status(group)));
+        var status = new StatusMeters<>(groupMeters, coordinator, source -> source.status(group));
+        status.gauge("term", "The current term, which increases with each leader", ElectionMeters::term);
+        status.timeGauge("without.leader", "How long the group has had no leader", ElectionMeters::nanosWithoutLeader);
     }
 
     @Override
@@ -50,7 +38,7 @@ public final class ElectionMeters implements ElectionObserver {
         if (boundMeters != null) {
             boundMeters
                     .with("group", group)
-                    .with("outcome", Meters.toKebabCase(outcome))
+                    .with("outcome", ReportText.of(outcome))
                     .timer("held", "Elections held by this instance")
                     .record(duration);
         }

@@ -73,44 +73,29 @@ final class JobMeters {
     private void register(String tagValue) {
         Meters jobMeters = meters.with("name", tagValue);
         skippedTicks.put(tagValue, jobMeters.counter("skipped", "Ticks that were due and did not run"));
-        jobMeters.timeGauge(
-                "last.success",
-                "End of the last successful run, as time since the epoch",
-                this,
-                source -> source.lastSuccessNanos(tagValue));
-        jobMeters.gauge(
-                "failures",
-                "Runs that have failed or crashed since the last success",
-                this,
-                source -> source.max(tagValue, JobStatus::failures));
-        jobMeters.gauge(
+        var statuses = new StatusMeters<>(jobMeters, this, source -> source.findStatuses(tagValue));
+        statuses.timeGauge(
+                "last.success", "End of the last successful run, as time since the epoch", JobMeters::lastSuccessNanos);
+        statuses.gauge("failures", "Runs that have failed or crashed since the last success", max(JobStatus::failures));
+        statuses.gauge(
                 "overdue",
                 "1 if a tick has been due for more than a minute without a run",
-                this,
-                source -> source.max(tagValue, status -> status.overdue() ? 1 : 0));
-        jobMeters.gauge(
-                "long.run",
-                "1 if the current run takes unusually long",
-                this,
-                source -> source.max(tagValue, status -> status.runsLong() ? 1 : 0));
-        jobMeters.gauge(
-                "paused",
-                "1 if the job is paused",
-                this,
-                source -> source.max(tagValue, status -> status.pause() == null ? 0 : 1));
+                max(status -> status.overdue() ? 1 : 0));
+        statuses.gauge(
+                "long.run", "1 if the current run takes unusually long", max(status -> status.runsLong() ? 1 : 0));
+        statuses.gauge("paused", "1 if the job is paused", max(status -> status.pause() == null ? 0 : 1));
     }
 
-    private double lastSuccessNanos(String tagValue) {
-        return findStatuses(tagValue)
-                .flatMap(status -> Stream.ofNullable(status.lastSuccess()))
+    private static double lastSuccessNanos(Stream<JobStatus> statuses) {
+        return statuses.flatMap(status -> Stream.ofNullable(status.lastSuccess()))
                 .mapToLong(Instant::toEpochMilli)
                 .mapToDouble(TimeUnit.MILLISECONDS::toNanos)
                 .min()
                 .orElse(Double.NaN);
     }
 
-    private double max(String tagValue, ToDoubleFunction<JobStatus> value) {
-        return findStatuses(tagValue).mapToDouble(value).max().orElse(Double.NaN);
+    private static ToDoubleFunction<Stream<JobStatus>> max(ToDoubleFunction<JobStatus> value) {
+        return statuses -> statuses.mapToDouble(value).max().orElse(Double.NaN);
     }
 
     private Stream<JobStatus> findStatuses(String tagValue) {

@@ -27,46 +27,27 @@ final class JournalMeters {
     }
 
     private static void register(DurableOperations operations, Meters meters) {
-        meters.gauge(
-                "open",
-                "Durable operations that are running or waiting for rollback",
-                operations,
-                gaugeFunction(JournalStatus::open));
-        meters.gauge(
-                "stuck",
-                "Durable operations that could not be rolled back yet",
-                operations,
-                gaugeFunction(JournalStatus::stuck));
-        meters.gauge(
-                "unknown",
-                "Stuck operations that an instance could not read",
-                operations,
-                gaugeFunction(JournalStatus::unknown));
-        meters.counter(
+        var status = new StatusMeters<>(meters, operations, DurableOperations::status);
+        status.gauge(
+                "open", "Durable operations that are running or waiting for rollback", ifCurrent(JournalStatus::open));
+        status.gauge("stuck", "Durable operations that could not be rolled back yet", ifCurrent(JournalStatus::stuck));
+        status.gauge("unknown", "Stuck operations that an instance could not read", ifCurrent(JournalStatus::unknown));
+        status.counter(
                 "recovered",
                 "Operations that this instance has rolled back from the journal",
-                operations,
-                source -> source.status().recovered());
-        meters.counter(
+                JournalStatus::recovered);
+        status.counter(
                 "stored.results",
                 "Calls that returned the stored result of an earlier call",
-                operations,
-                source -> source.status().storedResults());
-        meters.counter(
-                "refused",
-                "Calls and lock acquisitions that the journal has refused",
-                operations,
-                source -> source.status().refused());
+                JournalStatus::storedResults);
+        status.counter("refused", "Calls and lock acquisitions that the journal has refused", JournalStatus::refused);
     }
 
     /**
      * Reports NaN for an outdated status, so that an instance that cannot reach the database does not contradict the
      * other instances for long.
      */
-    private static ToDoubleFunction<DurableOperations> gaugeFunction(ToDoubleFunction<JournalStatus> value) {
-        return operations -> {
-            JournalStatus status = operations.status();
-            return status.isCurrent() ? value.applyAsDouble(status) : Double.NaN;
-        };
+    private static ToDoubleFunction<JournalStatus> ifCurrent(ToDoubleFunction<JournalStatus> value) {
+        return status -> status.isCurrent() ? value.applyAsDouble(status) : Double.NaN;
     }
 }

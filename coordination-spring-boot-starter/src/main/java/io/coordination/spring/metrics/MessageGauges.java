@@ -9,7 +9,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The gauges for messages.
@@ -34,35 +33,23 @@ public final class MessageGauges {
 
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
-        meters.gauge(
-                "held.back",
-                "Messages held back because they arrived too early",
-                synchronizer,
-                gaugeFunction(MessagesStatus::heldBackMessages));
-        meters.bytesGauge(
-                "buffered",
-                "Size of the messages received but not yet handled",
-                synchronizer,
-                gaugeFunction(MessagesStatus::bufferedBytes));
-        meters.bytesGauge(
-                "kept",
-                "Size of the messages retained for other instances",
-                synchronizer,
-                gaugeFunction(MessagesStatus::keptBytes));
-        meters.gauge(
+        var status = new StatusMeters<>(meters, synchronizer, CrossInstanceSynchronizer::status);
+        status.gauge(
+                "held.back", "Messages held back because they arrived too early", MessagesStatus::heldBackMessages);
+        status.bytesGauge(
+                "buffered", "Size of the messages received but not yet handled", MessagesStatus::bufferedBytes);
+        status.bytesGauge("kept", "Size of the messages retained for other instances", MessagesStatus::keptBytes);
+        status.gauge(
                 "unhandled",
                 "Messages from this instance that not all instances have handled",
-                synchronizer,
-                gaugeFunction(MessagesStatus::unhandledMessages));
-        meters.gauge(
+                MessagesStatus::unhandledMessages);
+        status.gauge(
                 "clock.size",
                 "Number of entries in the vector clock",
-                synchronizer,
-                gaugeFunction(status -> status.clock().entries().size()));
-        meters.timeGauge(
+                current -> current.clock().entries().size());
+        status.timeGauge(
                 "held.back.longest",
                 "How long the oldest held-back message has been waiting",
-                synchronizer,
                 MessageGauges::maxHeldBackNanos);
         for (String node : listedNodeIds) {
             registerBehindGauge(meters.with("node", node), synchronizer, node::equals);
@@ -76,15 +63,11 @@ public final class MessageGauges {
                 "behind",
                 "Messages from this instance that another instance has not handled",
                 synchronizer,
-                gaugeFunction(status -> countUnhandled(status, nodeIdFilter)));
+                source -> countUnhandled(source.status(), nodeIdFilter));
     }
 
-    private static ToDoubleFunction<CrossInstanceSynchronizer> gaugeFunction(ToDoubleFunction<MessagesStatus> value) {
-        return synchronizer -> value.applyAsDouble(synchronizer.status());
-    }
-
-    private static double maxHeldBackNanos(CrossInstanceSynchronizer synchronizer) {
-        Duration longest = synchronizer.status().longestHeldBack();
+    private static double maxHeldBackNanos(MessagesStatus status) {
+        Duration longest = status.longestHeldBack();
         return longest == null ? 0 : longest.toNanos();
     }
 

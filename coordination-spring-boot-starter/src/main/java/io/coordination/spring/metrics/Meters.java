@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
@@ -19,10 +18,6 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
 
     Meters(MeterRegistry registry, String prefix) {
         this(registry, prefix, Tags.empty());
-    }
-
-    static String toKebabCase(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     Meters with(String tag, String value) {

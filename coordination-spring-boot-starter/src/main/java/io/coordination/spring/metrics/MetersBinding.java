@@ -21,9 +21,7 @@ import io.coordination.state.AtomicStateManager;
 import io.coordination.timer.internal.TimerService;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
@@ -131,21 +129,15 @@ public final class MetersBinding implements SmartInitializingSingleton {
             if (broker == null) {
                 return;
             }
-            BiConsumer<String, ToDoubleFunction<SpanningBroker>> frames =
-                    (outcome, count) -> meters.with("outcome", outcome)
-                            .counter(
-                                    "frames",
-                                    "Browser frames exchanged between this instance and other instances",
-                                    broker,
-                                    count);
-            frames.accept("sent", bean -> bean.counts().sent());
-            frames.accept("received", bean -> bean.counts().received());
-            frames.accept("dropped", bean -> bean.counts().dropped());
-            meters.counter(
+            var counts = new StatusMeters<>(meters, broker, SpanningBroker::counts);
+            String frames = "Browser frames exchanged between this instance and other instances";
+            counts.with("outcome", "sent").counter("frames", frames, SpanningBroker.Counts::sent);
+            counts.with("outcome", "received").counter("frames", frames, SpanningBroker.Counts::received);
+            counts.with("outcome", "dropped").counter("frames", frames, SpanningBroker.Counts::dropped);
+            counts.counter(
                     "subscriptions.refused",
                     "Subscriptions that were not propagated to other instances",
-                    broker,
-                    bean -> bean.counts().refusedSubscriptions());
+                    SpanningBroker.Counts::refusedSubscriptions);
         }
     }
 }

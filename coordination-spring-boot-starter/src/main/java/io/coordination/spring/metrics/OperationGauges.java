@@ -5,7 +5,6 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationCounts;
 import io.coordination.operation.Priority;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.function.ToIntFunction;
 
 /**
  * The gauges for an operation executor.
@@ -30,24 +29,17 @@ public final class OperationGauges {
 
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry, "coordination.operation.").with(OperationTags.EXECUTOR, name);
+        var counts = new StatusMeters<>(meters, executor, AtomicOperationExecutor::counts);
         for (Priority priority : Priority.values()) {
-            Meters tagged = meters.with(OperationTags.PRIORITY, OperationTags.of(priority));
-            registerGauge(
-                    tagged,
-                    "queued",
-                    "Operations waiting for their turn",
-                    source -> source.queued().getOrDefault(priority, 0));
+            counts.with(OperationTags.PRIORITY, OperationTags.of(priority))
+                    .gauge(
+                            "queued",
+                            "Operations waiting for their turn",
+                            now -> now.queued().getOrDefault(priority, 0));
         }
-        registerGauge(meters, "waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
-        registerGauge(
-                meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
-        registerGauge(meters, "running", "Operations currently running", OperationCounts::running);
-        registerGauge(
-                meters, "abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
-    }
-
-    private void registerGauge(
-            Meters meters, String meterName, String description, ToIntFunction<OperationCounts> count) {
-        meters.gauge(meterName, description, executor, source -> count.applyAsInt(source.counts()));
+        counts.gauge("waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
+        counts.gauge("queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
+        counts.gauge("running", "Operations currently running", OperationCounts::running);
+        counts.gauge("abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
     }
 }

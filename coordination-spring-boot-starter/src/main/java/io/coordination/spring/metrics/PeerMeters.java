@@ -1,21 +1,22 @@
 package io.coordination.spring.metrics;
 
-import static io.coordination.spring.metrics.Meters.toKebabCase;
-
 import io.coordination.Internal;
 import io.coordination.channel.Cause;
+import io.coordination.channel.ChannelCounts;
 import io.coordination.channel.Lane;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.peer.PeerState;
+import io.coordination.spring.internal.monitoring.ReportText;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,49 +46,31 @@ public final class PeerMeters {
 
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry, PREFIX);
+        var members = new StatusMeters<>(meters, channel, PeerChannel::members);
+        var counts = new StatusMeters<>(meters, channel, PeerChannel::counts);
         for (MemberState state : MemberState.values()) {
-            meters.with("state", toKebabCase(state))
-                    .gauge(
-                            "members",
-                            "Other instances",
-                            channel,
-                            source -> count(source, member -> member.state() == state));
+            members.with("state", ReportText.of(state))
+                    .gauge("members", "Other instances", count(member -> member.state() == state));
         }
-        meters.gauge(
-                "detours",
-                "Links routed through the store",
-                channel,
-                source -> count(source, member -> member.detour() != null));
+        members.gauge("detours", "Links routed through the store", count(member -> member.detour() != null));
         for (String node : listedNodeIds) {
             registerRoundTripGauge(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
-            Meters laneMeters = meters.with("lane", toKebabCase(lane));
-            laneMeters.gauge("queued", "Messages waiting for a link", channel, source -> source.waiting(lane));
-            laneMeters.counter(
-                    "dropped",
-                    "Messages that were not sent",
-                    channel,
-                    source -> source.counts().dropped(lane));
+            String tag = ReportText.of(lane);
+            meters.with("lane", tag)
+                    .gauge("queued", "Messages waiting for a link", channel, source -> source.waiting(lane));
+            counts.with("lane", tag).counter("dropped", "Messages that were not sent", total -> total.dropped(lane));
         }
         for (Cause cause : Cause.values()) {
-            meters.with("cause", toKebabCase(cause))
-                    .counter(
-                            "refused",
-                            "Refused connections and rejected input",
-                            channel,
-                            source -> source.counts().refused(cause));
+            counts.with("cause", ReportText.of(cause))
+                    .counter("refused", "Refused connections and rejected input", total -> total.refused(cause));
         }
-        meters.counter(
-                "links", "Established links", channel, source -> source.counts().opened());
-        meters.counter(
-                "dial.failures",
-                "Failed attempts to establish a link",
-                channel,
-                source -> source.counts().dialFailures());
+        counts.counter("links", "Established links", ChannelCounts::opened);
+        counts.counter("dial.failures", "Failed attempts to establish a link", ChannelCounts::dialFailures);
         if (store != null) {
             for (PeerState state : PeerState.values()) {
-                meters.with("state", toKebabCase(state))
+                meters.with("state", ReportText.of(state))
                         .gauge(
                                 "vote",
                                 "1 for the current state of this voter, otherwise 0",
@@ -99,8 +82,8 @@ public final class PeerMeters {
         }
     }
 
-    private static double count(PeerChannel channel, Predicate<Member> filter) {
-        return channel.members().stream().filter(filter).count();
+    private static ToDoubleFunction<List<Member>> count(Predicate<Member> filter) {
+        return members -> members.stream().filter(filter).count();
     }
 
     /** Registers a gauge for the maximum round-trip time to the matching instances. */

@@ -1,12 +1,12 @@
 package io.coordination.spring.metrics;
 
 import io.coordination.spring.internal.context.LimitedNames;
+import io.coordination.spring.internal.monitoring.ReportText;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateObserver;
 import io.coordination.state.TransitionRecord;
 import io.coordination.state.TransitionStatus;
 import io.micrometer.common.KeyValues;
-import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -106,17 +106,16 @@ public final class StateMeters implements StateObserver {
                 "from", String.valueOf(transition.from()),
                 "to", isKnown && transition.to() != null ? transition.to().toString() : NONE,
                 "event", isKnown && transition.event() != null ? transition.event() : NONE,
-                "outcome", Meters.toKebabCase(transition.status()));
+                "outcome", ReportText.of(transition.status()));
     }
 
     @Override
     public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
         MeterRegistry boundRegistry = registry;
         if (boundRegistry != null) {
-            Counter.builder(PREFIX + "listener.errors")
-                    .description("Listener failures")
-                    .tag("machine", machines.toTagValue(manager.definition().name()))
-                    .register(boundRegistry)
+            new Meters(boundRegistry, PREFIX)
+                    .with("machine", machines.toTagValue(manager.definition().name()))
+                    .counter("listener.errors", "Listener failures")
                     .increment();
         }
     }

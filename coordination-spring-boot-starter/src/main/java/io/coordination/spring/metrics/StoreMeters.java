@@ -1,5 +1,6 @@
 package io.coordination.spring.metrics;
 
+import io.coordination.lock.StoreCounts;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.redis.RedisWakeUps;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,31 +15,12 @@ final class StoreMeters {
 
     static void bind(ThreadedLeaseStore store, MeterRegistry registry) {
         Meters meters = new Meters(registry, PREFIX);
-        meters.gauge(
-                "waiting",
-                "Requests waiting for the store",
-                store,
-                source -> source.counts().waiting());
-        meters.counter(
-                "requests",
-                "Requests sent to the store",
-                store,
-                source -> source.counts().requests());
-        meters.counter(
-                "batches",
-                "Store calls in which the requests were sent",
-                store,
-                source -> source.counts().batches());
-        meters.counter(
-                "timeouts",
-                "Requests that timed out",
-                store,
-                source -> source.counts().timeouts());
-        meters.counter(
-                "rejected",
-                "Requests rejected because too many were waiting",
-                store,
-                source -> source.counts().rejections());
+        var counts = new StatusMeters<>(meters, store, ThreadedLeaseStore::counts);
+        counts.gauge("waiting", "Requests waiting for the store", StoreCounts::waiting);
+        counts.counter("requests", "Requests sent to the store", StoreCounts::requests);
+        counts.counter("batches", "Store calls in which the requests were sent", StoreCounts::batches);
+        counts.counter("timeouts", "Requests that timed out", StoreCounts::timeouts);
+        counts.counter("rejected", "Requests rejected because too many were waiting", StoreCounts::rejections);
         meters.with("kind", "permit").counter("dropped", DROPPED, store, ThreadedLeaseStore::forgottenPermitRequests);
     }
 
