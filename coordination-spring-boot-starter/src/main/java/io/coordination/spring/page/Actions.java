@@ -71,34 +71,31 @@ record Actions(
         timeline.add(entry);
         Operator operator = new Operator(user);
         operator.audit(beans, "COORDINATION_ACTION", Map.of("action", action.action(), "target", action.target()));
+        String target = action.target();
         return switch (action.action()) {
-            case Action.RELEASE -> release(action.target(), operator);
-            case Action.STEP_DOWN -> stepDown(action.target());
+            case Action.RELEASE -> release(target, operator);
+            case Action.STEP_DOWN -> stepDown(target);
             case Action.REDELIVER_IN_MEMORY ->
                 new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans, durable)
-                        .giveAgain(action.target(), null, operator)
+                        .giveAgain(target, null, operator)
                         .outcome();
-            case Action.RETRY_IN_MEMORY_ROLLBACK -> retryRollback(Long.parseLong(action.target()));
+            case Action.RETRY_IN_MEMORY_ROLLBACK -> retryRollback(Long.parseLong(target));
             case Action.RETRY_ROLLBACK ->
-                stuck == null
-                        ? UNKNOWN_ACTION
-                        : stuck.retry(action.target(), operator).outcome();
+                stuck == null ? UNKNOWN_ACTION : stuck.retry(target, operator).outcome();
             case Action.RESOLVE ->
-                stuck == null
-                        ? UNKNOWN_ACTION
-                        : stuck.resolve(action.target(), operator).outcome();
+                stuck == null ? UNKNOWN_ACTION : stuck.resolve(target, operator).outcome();
             case Action.RUN_JOB ->
-                jobs == null
+                jobs == null ? UNKNOWN_ACTION : jobs.run(target, operator).outcome();
+            case Action.PAUSE_JOB -> outcomeOf(jobPauses, pauses -> pauses.pause(target, operator));
+            case Action.RESUME_JOB -> outcomeOf(jobPauses, pauses -> pauses.resume(target, operator));
+            case Action.PAUSE_LISTENER -> outcomeOf(listenerPauses, pauses -> pauses.pause(target, operator));
+            case Action.RESUME_LISTENER -> outcomeOf(listenerPauses, pauses -> pauses.resume(target, operator));
+            case Action.FIRE_TIMER -> timers == null ? UNKNOWN_ACTION : timers.fire(target);
+            case Action.CANCEL_TIMER -> timers == null ? UNKNOWN_ACTION : timers.cancel(target);
+            default ->
+                durable == null
                         ? UNKNOWN_ACTION
-                        : jobs.run(action.target(), operator).outcome();
-            case Action.PAUSE_JOB -> outcomeOf(jobPauses, pauses -> pauses.pause(action.target(), operator));
-            case Action.RESUME_JOB -> outcomeOf(jobPauses, pauses -> pauses.resume(action.target(), operator));
-            case Action.PAUSE_LISTENER -> outcomeOf(listenerPauses, pauses -> pauses.pause(action.target(), operator));
-            case Action.RESUME_LISTENER ->
-                outcomeOf(listenerPauses, pauses -> pauses.resume(action.target(), operator));
-            case Action.FIRE_TIMER -> timers == null ? UNKNOWN_ACTION : timers.fire(action.target());
-            case Action.CANCEL_TIMER -> timers == null ? UNKNOWN_ACTION : timers.cancel(action.target());
-            default -> durable == null ? UNKNOWN_ACTION : runDurable(action, durable, operator);
+                        : runDurable(action, durable, operator).outcome();
         };
     }
 
@@ -106,21 +103,18 @@ record Actions(
         return pauses == null ? UNKNOWN_ACTION : action.apply(pauses).outcome();
     }
 
-    private static String runDurable(Action action, DurableActions durable, Operator operator) {
+    private static DurableActions.Result runDurable(Action action, DurableActions durable, Operator operator) {
         String target = action.target();
         int separator = target.indexOf(Action.SEPARATOR);
         String idOrTopic = target.substring(0, Math.max(0, separator));
         String listener = target.substring(separator + 1);
         return switch (action.action()) {
-            case Action.REDELIVER ->
-                durable.redeliver(listener, idOrTopic, operator).outcome();
-            case Action.REDELIVER_ALL ->
-                durable.redeliver(target, null, operator).outcome();
-            case Action.DISCARD ->
-                durable.discard(listener, idOrTopic, operator).outcome();
-            case Action.DISCARD_ALL -> durable.discard(target, null, operator).outcome();
-            case Action.RETIRE -> durable.retire(idOrTopic, listener, operator).outcome();
-            default -> UNKNOWN_ACTION;
+            case Action.REDELIVER -> durable.redeliver(listener, idOrTopic, operator);
+            case Action.REDELIVER_ALL -> durable.redeliver(target, null, operator);
+            case Action.DISCARD -> durable.discard(listener, idOrTopic, operator);
+            case Action.DISCARD_ALL -> durable.discard(target, null, operator);
+            case Action.RETIRE -> durable.retire(idOrTopic, listener, operator);
+            default -> new DurableActions.Result(0, UNKNOWN_ACTION);
         };
     }
 

@@ -112,9 +112,8 @@ public final class ActivitySampler implements SmartLifecycle {
         if (tickNumber > 0 && tickNumber % SAMPLES_PER_MINUTE == 0) {
             counters.contended.startNextMinute();
         }
-        DurableListeners listeners = durable;
-        if (listeners != null && tickNumber % SAMPLES_PER_BACKLOG_QUERY == 0 && isQuerying.compareAndSet(false, true)) {
-            executor.execute(() -> queryStoredBacklogs(listeners));
+        if (durable != null && tickNumber % SAMPLES_PER_BACKLOG_QUERY == 0 && isQuerying.compareAndSet(false, true)) {
+            executor.execute(() -> queryStoredBacklogs(durable));
         }
         try {
             samples.add(sample());

@@ -22,6 +22,7 @@ import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
+import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.monitoring.DatabaseCalls;
 import io.coordination.spring.internal.monitoring.PauseActions;
 import io.coordination.spring.message.JsonLibrary;
@@ -106,44 +107,35 @@ public final class CoordinationPageEndpoint {
                 Diagnosis.of(beans, settings.slow()),
                 sampler,
                 token);
-        DurableListeners listeners =
-                beans.getBeanProvider(DurableListeners.class).getIfUnique();
-        durable = listeners == null
-                ? null
-                : new DurableView(listeners, beans.getBean(TimeSource.class), settings.hideData());
-        DurableActions durableActions =
-                listeners == null ? null : new DurableActions(listeners, beans, settings.hideData());
-        DurableOperations operations =
-                beans.getBeanProvider(DurableOperations.class).getIfUnique();
-        journal = operations == null
-                ? null
-                : new JournalView(operations, beans.getBean(TimeSource.class), settings.hideData());
-        StuckOperationsEndpoint stuck =
-                operations == null ? null : new StuckOperationsEndpoint(operations, beans, settings.hideData());
-        ScheduledJobs jobs = beans.getBeanProvider(ScheduledJobs.class).getIfUnique();
-        TimerService timerService = beans.getBeanProvider(TimerService.class).getIfUnique();
-        timers = timerService == null
-                ? null
-                : new TimerSection(timerService, node, token, settings, beans.getBean(TimeSource.class));
-        DurableTopics durableTopics = beans.getBeanProvider(DurableTopics.class).getIfUnique();
+        TimeSource time = beans.getBean(TimeSource.class);
+        boolean hideData = settings.hideData();
+        UsedBeans all = UsedBeans.all(beans);
+        DurableListeners listeners = all.find(DurableListeners.class);
+        durable = listeners == null ? null : new DurableView(listeners, time, hideData);
+        DurableOperations operations = all.find(DurableOperations.class);
+        journal = operations == null ? null : new JournalView(operations, time, hideData);
+        ScheduledJobs jobs = all.find(ScheduledJobs.class);
+        TimerService timerService = all.find(TimerService.class);
+        timers = timerService == null ? null : new TimerSection(timerService, node, token, settings, time);
+        DurableTopics durableTopics = all.find(DurableTopics.class);
         topics = durableTopics == null ? null : durableTopics.reader();
         searches = new DatabaseCalls(settings.filter(), SanitizingLogger.named("io.coordination.page"));
         instances = new InstanceRequests(
                 access == Access.NONE ? null : channel,
                 JsonLibrary.of(beans.getClassLoader()).internalCodec(),
                 snapshotReader,
-                jobs == null ? null : new JobsView(jobs, beans.getBean(TimeSource.class), settings.hideData()),
+                jobs == null ? null : new JobsView(jobs, time, hideData),
                 new Actions(
                         beans,
                         locks,
                         timeline,
                         settings,
                         token,
-                        durableActions,
-                        stuck,
+                        listeners == null ? null : new DurableActions(listeners, beans, hideData),
+                        operations == null ? null : new StuckOperationsEndpoint(operations, beans, hideData),
                         jobs == null ? null : new RunJobEndpoint(jobs, beans),
-                        jobs == null ? null : PauseActions.of(jobs, beans, settings.hideData()),
-                        listeners == null ? null : PauseActions.of(listeners, beans, settings.hideData()),
+                        jobs == null ? null : PauseActions.of(jobs, beans, hideData),
+                        listeners == null ? null : PauseActions.of(listeners, beans, hideData),
                         timers));
         if (channel != null) {
             channel.watch(timeline::onMemberChange);
@@ -253,10 +245,7 @@ public final class CoordinationPageEndpoint {
         // An instance that hides nothing has also searched the keys that this one hides
         snapshots.replaceAll((from, snapshot) -> settings.filter()
                 .apply(snapshot)
-                .withLocks(lock -> settings.display(lock).contains(request.search())));
-        if (token == null) {
-            snapshots.replaceAll((from, snapshot) -> snapshot.withoutActions());
-        }
+                .forDashboard(lock -> settings.display(lock).contains(request.search()), token));
         return snapshots;
     }
 

@@ -129,20 +129,15 @@ record DurableSection(
     }
 
     private Stream<Problem> backlogProblems() {
-        return WorkProblems.backlogs(report)
-                .map(found -> found.row().pause() != null
-                        ? Problem.of(
-                                found.finding(),
-                                Map.of(),
-                                pauseAction(found.row()),
-                                "To resume it, " + PageText.endpointHint("pauselistener"))
-                        : Problem.of(
-                                found.finding(),
-                                Map.of(),
-                                retireAction(found.row()),
-                                canRetire(found.row())
-                                        ? "To retire it, " + PageText.endpointHint("retirelistener")
-                                        : null));
+        return WorkProblems.backlogs(report).map(found -> {
+            ListenerRow row = found.row();
+            if (row.pause() != null) {
+                String hint = "To resume it, " + PageText.endpointHint("pauselistener");
+                return Problem.of(found.finding(), Map.of(), pauseAction(row), hint);
+            }
+            String hint = canRetire(row) ? "To retire it, " + PageText.endpointHint("retirelistener") : null;
+            return Problem.of(found.finding(), Map.of(), retireAction(row), hint);
+        });
     }
 
     private @Nullable Action pauseAction(ListenerRow row) {

@@ -47,16 +47,8 @@ final class InstanceRequests {
     private static final int MAX_BYTES = 60 << 10;
     private static final int MAX_JSON_BYTES = 4 << 20;
 
-    private enum Kind {
-        REQUEST(0),
-        RESPONSE(1);
-
-        final int code;
-
-        Kind(int code) {
-            this.code = code;
-        }
-    }
+    private static final int REQUEST = 0;
+    private static final int RESPONSE = 1;
 
     private final @Nullable Channel channel;
     private final PayloadCodec codec;
@@ -122,7 +114,7 @@ final class InstanceRequests {
                         node,
                         Delays.completeOnTimeout(response, Optional.empty(), timeout)
                                 .whenComplete((result, error) -> pending.remove(number)));
-                if (!transmit(node, number, Kind.REQUEST, bytes)) {
+                if (!transmit(node, number, REQUEST, bytes)) {
                     response.complete(Optional.empty());
                 }
             }
@@ -147,10 +139,10 @@ final class InstanceRequests {
         return new Response(snapshotReader.read(request, maxRows), null, null);
     }
 
-    private boolean transmit(String node, long number, Kind kind, byte[] bytes) {
+    private boolean transmit(String node, long number, int kind, byte[] bytes) {
         WireWriter writer = new WireWriter();
         writer.signed(number);
-        writer.octet(kind.code);
+        writer.octet(kind);
         writer.bytes(bytes);
         return channel != null && channel.send(node, Lane.DATA, DESTINATION, writer.body());
     }
@@ -158,7 +150,7 @@ final class InstanceRequests {
     private void onMessage(ProcessId from, Body body) throws MalformedMessageException {
         WireReader reader = new WireReader(body);
         long number = reader.signed();
-        boolean isResponse = reader.choice(Kind.RESPONSE.code) == Kind.RESPONSE.code;
+        boolean isResponse = reader.choice(RESPONSE) == RESPONSE;
         byte[] bytes = reader.bytes(Body.LONGEST);
         CompletableFuture<Optional<Response>> pendingResponse = pending.get(number);
         if (!isResponse) {
@@ -185,7 +177,7 @@ final class InstanceRequests {
                 maxRows /= 2) {
             bytes = serialize(handle(request, maxRows));
         }
-        transmit(requester.nodeId(), number, Kind.RESPONSE, bytes);
+        transmit(requester.nodeId(), number, RESPONSE, bytes);
     }
 
     private static void submit(Executor executor, Runnable task) {

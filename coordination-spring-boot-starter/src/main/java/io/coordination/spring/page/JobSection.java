@@ -10,6 +10,7 @@ import io.coordination.spring.internal.monitoring.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Problem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -69,10 +70,7 @@ final class JobSection {
     }
 
     private static Row row(List<ReportedJob> reports) {
-        JobRow job = reports.stream()
-                .min(ReportedJob.MOST_RELEVANT_FIRST)
-                .orElseThrow()
-                .job();
+        JobRow job = Collections.min(reports, ReportedJob.MOST_RELEVANT_FIRST).job();
         List<Snapshot> owners = reports.stream()
                 .flatMap(reported -> reported.snapshots().stream())
                 .toList();

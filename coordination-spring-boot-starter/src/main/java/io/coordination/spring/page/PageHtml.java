@@ -33,13 +33,11 @@ final class PageHtml {
                 ? null
                 : request.getAttribute(
                         "org.springframework.security.web.csrf.CsrfToken", RequestAttributes.SCOPE_REQUEST);
-        BeanWrapperImpl token = csrf == null ? null : new BeanWrapperImpl(csrf);
-        return TEMPLATE.replace(
-                "{{csrf}}",
-                token == null
-                        ? ""
-                        : HtmlUtils.htmlEscape(
-                                token.getPropertyValue("headerName") + " " + token.getPropertyValue("token")));
+        return TEMPLATE.replace("{{csrf}}", csrf == null ? "" : describe(new BeanWrapperImpl(csrf)));
+    }
+
+    private static String describe(BeanWrapperImpl token) {
+        return HtmlUtils.htmlEscape(token.getPropertyValue("headerName") + " " + token.getPropertyValue("token"));
     }
 
     private static String inline(String html, String kind, String text) {

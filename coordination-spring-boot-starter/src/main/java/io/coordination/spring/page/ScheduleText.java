@@ -27,20 +27,13 @@ final class ScheduleText {
     private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d\\d?) (\\d\\d?) (\\d\\d?) (\\S+) (\\S+) (\\S+)");
     private static final List<String> WEEKDAYS = List.of("Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
     private static final Map<String, String> MACROS = Map.of(
-            "@HOURLY",
-            "0 0 * * * *",
-            "@DAILY",
-            "0 0 0 * * *",
-            "@MIDNIGHT",
-            "0 0 0 * * *",
-            "@WEEKLY",
-            "0 0 0 * * 0",
-            "@MONTHLY",
-            "0 0 0 1 * *",
-            "@YEARLY",
-            "0 0 0 1 1 *",
-            "@ANNUALLY",
-            "0 0 0 1 1 *");
+            "@HOURLY", "0 0 * * * *",
+            "@DAILY", "0 0 0 * * *",
+            "@MIDNIGHT", "0 0 0 * * *",
+            "@WEEKLY", "0 0 0 * * 0",
+            "@MONTHLY", "0 0 0 1 * *",
+            "@YEARLY", "0 0 0 1 1 *",
+            "@ANNUALLY", "0 0 0 1 1 *");
 
     private ScheduleText() {}
 

@@ -52,47 +52,16 @@ record Snapshot(
         @Nullable Matches matches) {
 
     /**
-     * Returns a copy for a dashboard whose actions are disabled. Such a dashboard must not expose the tokens of other instances.
+     * Returns a copy with only the accepted locks and permits.
+     *
+     * @param dashboardToken null if the dashboard's actions are disabled. It must then not expose the tokens of other instances.
      */
-    Snapshot withoutActions() {
+    Snapshot forDashboard(Predicate<Resource> isAccepted, @Nullable String dashboardToken) {
+        boolean hasActions = dashboardToken != null;
         return new Snapshot(
                 node,
                 version,
-                null,
-                held,
-                waiting,
-                links,
-                locks,
-                permits,
-                leaders.stream()
-                        .map(leader -> new Leader(leader.node, leader.group, leader.term, leader.millis, null))
-                        .toList(),
-                operations,
-                states,
-                deadLetters,
-                timeline,
-                problems.stream()
-                        .map(problem -> new Problem(
-                                problem.id,
-                                problem.sentence,
-                                problem.remedy,
-                                problem.details,
-                                null,
-                                problem.alternative))
-                        .toList(),
-                recovered,
-                jobGroup,
-                activity,
-                caches,
-                matches);
-    }
-
-    /** Returns a copy with only the accepted locks and permits. */
-    Snapshot withLocks(Predicate<Resource> isAccepted) {
-        return new Snapshot(
-                node,
-                version,
-                actionToken,
+                hasActions ? actionToken : null,
                 held,
                 waiting,
                 links,
@@ -102,12 +71,16 @@ record Snapshot(
                 permits.stream()
                         .filter(lock -> isAccepted.test(Resource.of(lock.name, lock.key)))
                         .toList(),
-                leaders,
+                hasActions
+                        ? leaders
+                        : leaders.stream().map(Leader::withoutAction).toList(),
                 operations,
                 states,
                 deadLetters,
                 timeline,
-                problems,
+                hasActions
+                        ? problems
+                        : problems.stream().map(Problem::withoutAction).toList(),
                 recovered,
                 jobGroup,
                 activity,
@@ -188,7 +161,12 @@ record Snapshot(
             String group,
             String term,
             long millis,
-            @Nullable Action action) {}
+            @Nullable Action action) {
+
+        Leader withoutAction() {
+            return new Leader(node, group, term, millis, null);
+        }
+    }
 
     /** @param state the outcome, if the operation has ended */
     record Operation(
@@ -268,6 +246,10 @@ record Snapshot(
 
         static Problem of(String id, String sentence, String remedy, Map<String, String> details) {
             return new Problem(id, sentence, remedy, details, null, null);
+        }
+
+        Problem withoutAction() {
+            return new Problem(id, sentence, remedy, details, null, alternative);
         }
 
         /** Creates a problem reporting that an instance cannot read a section from the database or the store. */

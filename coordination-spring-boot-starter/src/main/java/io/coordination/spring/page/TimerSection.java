@@ -77,16 +77,12 @@ final class TimerSection {
         Rows rows = new Rows(
                 pending, due.stream().map(timer -> toRow(timer, Search.ALL)).toList());
         String failure = reading.problem();
-        return new Report(
-                rows,
-                failure == null
-                        ? due.stream()
-                                .limit(1)
-                                .filter(TimerSection::isLate)
-                                .map(this::toProblem)
-                                .toList()
-                        : List.of(Problem.unreadable(
-                                "timers", node, "the timers", "database", failure, reading.readAt())));
+        if (failure != null) {
+            Problem unreadable =
+                    Problem.unreadable("timers", node, "the timers", "database", failure, reading.readAt());
+            return new Report(rows, List.of(unreadable));
+        }
+        return new Report(rows, !due.isEmpty() && isLate(due.get(0)) ? List.of(toProblem(due.get(0))) : List.of());
     }
 
     private static boolean isLate(StoredTimer timer) {
