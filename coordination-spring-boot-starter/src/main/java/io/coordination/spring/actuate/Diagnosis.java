@@ -109,6 +109,11 @@ public record Diagnosis(
         Finding(String id, Status status, String sentence, String remedy) {
             this(id, status, sentence, remedy, null);
         }
+
+        /** Creates a problem that leaves the health status {@code UP}. */
+        static Finding whileUp(String id, String sentence, String remedy) {
+            return new Finding(id, Status.UP, sentence, remedy);
+        }
     }
 
     /** {@return a diagnosis of the components that are present in the application} */
@@ -231,25 +236,21 @@ public record Diagnosis(
     private Stream<Finding> ignoredStore() {
         return configuration == null || !configuration.ignoresSharedStore()
                 ? Stream.empty()
-                : Stream.of(new Finding(
-                        "local locks",
-                        Status.UP,
-                        ConfigurationAdvice.LOCAL_LOCKS,
-                        ConfigurationAdvice.LOCAL_LOCKS_REMEDY));
+                : Stream.of(Finding.whileUp(
+                        "local locks", ConfigurationAdvice.LOCAL_LOCKS, ConfigurationAdvice.LOCAL_LOCKS_REMEDY));
     }
 
     private Stream<Finding> ignoredProperties() {
         return Stream.ofNullable(configuration)
                 .flatMap(advice -> advice.ignoredProperties().stream())
-                .map(problem -> new Finding("property " + problem, Status.UP, problem, ProcessedSettings.REMEDY));
+                .map(problem -> Finding.whileUp("property " + problem, problem, ProcessedSettings.REMEDY));
     }
 
     private Stream<Finding> leasesAtRisk(int count) {
         return count == 0
                 ? Stream.empty()
-                : Stream.of(new Finding(
+                : Stream.of(Finding.whileUp(
                         "renewal " + node.id(),
-                        Status.UP,
                         node.id() + " failed to renew " + count + (count == 1 ? " lease." : " leases."),
                         "Check the store and the network. A lease is lost if no renewal succeeds before it expires."));
     }
@@ -257,9 +258,8 @@ public record Diagnosis(
     private Stream<Finding> blockedFences() {
         return Stream.ofNullable(fenceWaits)
                 .flatMap(waits -> waits.blockedLocks().stream())
-                .map(lock -> new Finding(
+                .map(lock -> Finding.whileUp(
                         "fence " + node.id() + " " + lock,
-                        Status.UP,
                         "The fencing check of " + lock + " on " + node.id() + " is waiting for the database.",
                         FenceWaits.ADVICE));
     }
@@ -288,17 +288,15 @@ public record Diagnosis(
     private Stream<Finding> tooOldInstances() {
         return Stream.ofNullable(peers)
                 .flatMap(status -> status.tooOld().stream())
-                .map(old -> new Finding(
-                        unreachableId(old), Status.UP, TooOldInstances.describe(old), TooOldInstances.REMEDY));
+                .map(old -> Finding.whileUp(unreachableId(old), TooOldInstances.describe(old), TooOldInstances.REMEDY));
     }
 
     private Stream<Finding> permitMismatches() {
         return Stream.ofNullable(permits)
                 .flatMap(limits -> limits.disagreements().stream())
                 .map(
-                        mismatch -> new Finding(
+                        mismatch -> Finding.whileUp(
                                 "permits " + mismatch.name(),
-                                Status.UP,
                                 mismatch.name() + " has " + mismatch.localPermits() + " permits on " + node.id()
                                         + ", but " + mismatch.remotePermits() + " on " + mismatch.node() + ".",
                                 "The larger number applies. Give all instances the same number, unless an update is in progress."));
@@ -308,9 +306,8 @@ public record Diagnosis(
         return Stream.ofNullable(coordinator)
                 .flatMap(elections -> elections.groups().stream())
                 .filter(group -> group.leader() == null && group.unchangedFor().compareTo(leaderTimeout) >= 0)
-                .map(group -> new Finding(
+                .map(group -> Finding.whileUp(
                         "leader " + group.group(),
-                        Status.UP,
                         group.group() + " has had no leader for "
                                 + group.unchangedFor().toSeconds() + " s.",
                         "Check that at least one instance is allowed to lead, and that it can acquire locks."));
@@ -320,9 +317,8 @@ public record Diagnosis(
         return Stream.ofNullable(messages)
                 .flatMap(view -> view.subscribers().stream())
                 .filter(subscriber -> subscriber.attempt() > 1)
-                .map(subscriber -> new Finding(
+                .map(subscriber -> Finding.whileUp(
                         "retry " + node.id() + subscriber.name(),
-                        Status.UP,
                         subscriber.name() + " on " + node.id() + " is retrying a message of " + subscriber.topic()
                                 + " (attempt " + subscriber.attempt() + ", " + subscriber.waiting() + " more waiting).",
                         "The log of " + node.id()
@@ -336,9 +332,8 @@ public record Diagnosis(
     private Stream<Finding> unreachableInstances() {
         return Stream.ofNullable(peers)
                 .flatMap(status -> status.unreachable().stream())
-                .map(member -> new Finding(
+                .map(member -> Finding.whileUp(
                         unreachableId(member.node()),
-                        Status.UP,
                         member.node() + " is registered, but cannot be reached: "
                                 + Objects.requireNonNullElse(member.problem(), "it does not respond."),
                         Discovery.UNREACHABLE_ADVICE));

@@ -83,16 +83,14 @@ public final class DurableActions {
 
     /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */
     public Result redeliver(String listener, @Nullable String id, Operator operator) {
-        DeadLetterAction action = new DeadLetterAction(listener, id, listeners::redeliver, "redelivered");
-        String outcome = action.run(operator, REDELIVER_AUDIT_TYPE, "given");
-        return new Result(action.count.get(), outcome);
+        return new DeadLetterAction(listener, id, listeners::redeliver, "redelivered")
+                .run(operator, REDELIVER_AUDIT_TYPE, "given");
     }
 
     /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */
     public Result discard(String listener, @Nullable String id, Operator operator) {
-        DeadLetterAction action = new DeadLetterAction(listener, id, listeners::discard, "discarded");
-        String outcome = action.run(operator, DISCARD_AUDIT_TYPE, "discarded");
-        return new Result(action.count.get(), outcome);
+        return new DeadLetterAction(listener, id, listeners::discard, "discarded")
+                .run(operator, DISCARD_AUDIT_TYPE, "discarded");
     }
 
     /** Retires a listener. The request is refused while a running instance has the listener. */
@@ -131,9 +129,9 @@ public final class DurableActions {
             this.verb = verb;
         }
 
-        /** Runs the action and returns its outcome. */
-        String run(Operator operator, String auditType, String countName) {
-            return calls.change(() -> runNow(operator, auditType, countName), Function.identity());
+        Result run(Operator operator, String auditType, String countName) {
+            String outcome = calls.change(() -> runNow(operator, auditType, countName), Function.identity());
+            return new Result(count.get(), outcome);
         }
 
         private String runNow(Operator operator, String auditType, String countName) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,18 +144,9 @@ public record DurableReport(
             return comparedValues().hashCode();
         }
 
-        private List<Object> comparedValues() {
-            return Arrays.asList(
-                    id,
-                    subscriber,
-                    topic,
-                    message,
-                    node,
-                    attempts,
-                    failure,
-                    at,
-                    Optional.ofNullable(payload),
-                    Optional.ofNullable(headers));
+        private List<?> comparedValues() {
+            return Arrays.<@Nullable Object>asList(
+                    id, subscriber, topic, message, node, attempts, failure, at, payload, headers);
         }
 
         StoredDeadLetterRow shortened() {

@@ -50,17 +50,23 @@ final class HealthCheck {
         details.put("waiting", totals.waiting());
         details.put("atRisk", totals.atRisk());
         List<String> problems = new ArrayList<>();
+        ThreadedLeaseStore store = diagnosis.store();
         // This call may be the first to detect a store failure, so it must precede the diagnosis
-        checkStoreSettings(diagnosis.store(), problems);
+        checkStoreSettings(store, problems);
         addFenceWarnings(diagnosis.fenceWaits(), problems);
         List<Finding> findings = diagnosis.findings(totals);
         problems.addAll(describe(findings, filter));
         // Their causes have passed the filter
         problems.addAll(describe(diagnosis.workProblems().get(), DataFilter.SHOW));
-        addStoreProblem(diagnosis, details);
+        Throwable storeProblem = store == null ? null : store.problem();
+        if (storeProblem != null) {
+            details.put("storeProblem", filter.failure(storeProblem));
+        }
         diagnosis.probeUnavailableStore();
         addOperations(diagnosis.operations(), details, problems);
-        addMessages(diagnosis.messages(), details);
+        if (diagnosis.messages() != null) {
+            details.put("messages", diagnosis.messages().describeState());
+        }
         addLeaders(diagnosis.coordinator(), details);
         addPeers(diagnosis.peers(), details);
         if (!problems.isEmpty()) {
@@ -104,14 +110,6 @@ final class HealthCheck {
         }
     }
 
-    private void addStoreProblem(Diagnosis diagnosis, Map<String, Object> details) {
-        ThreadedLeaseStore store = diagnosis.store();
-        Throwable problem = store == null ? null : store.problem();
-        if (problem != null) {
-            details.put("storeProblem", filter.failure(problem));
-        }
-    }
-
     /** A failed rollback is no finding, because the dashboard lists each of them with its action. */
     private static void addOperations(
             @Nullable OperationsView operations, Map<String, Object> details, List<String> problems) {
@@ -126,12 +124,6 @@ final class HealthCheck {
         }
         details.put("abandonedOperations", operations.counts().abandoned());
         details.put("failedRollbacks", operations.totals().failedRollbacks());
-    }
-
-    private static void addMessages(@Nullable MessagesView messages, Map<String, Object> details) {
-        if (messages != null) {
-            details.put("messages", messages.describeState());
-        }
     }
 
     private static void addLeaders(@Nullable InstanceCoordinator coordinator, Map<String, Object> details) {

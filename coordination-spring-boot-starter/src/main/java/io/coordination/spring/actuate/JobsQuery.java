@@ -53,14 +53,9 @@ final class JobsQuery {
             List<JobRun> runs = histories.get(status.name());
             Job cached = cache.get(status.name());
             if (runs != null) {
-                current.put(
-                        status.name(),
-                        new Job(
-                                status,
-                                runs.stream()
-                                        .map(run -> filter.apply(RunRow.of(run)))
-                                        .toList(),
-                                callCount));
+                List<RunRow> history =
+                        runs.stream().map(RunRow::of).map(filter::apply).toList();
+                current.put(status.name(), new Job(status, history, callCount));
             } else if (cached != null) {
                 current.put(status.name(), new Job(status, cached.history, cached.readIn));
             }

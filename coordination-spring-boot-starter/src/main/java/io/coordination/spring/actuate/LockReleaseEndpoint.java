@@ -126,12 +126,9 @@ public final class LockReleaseEndpoint {
 
     private String describeHolder(Resource resource) {
         try {
-            locks.acquire(
-                            resource,
-                            LockOptions.defaults()
-                                    .withLease(locks.optionsFor(resource).lease())
-                                    .withWaitAtMost(Duration.ZERO))
-                    .close();
+            Duration lease = locks.optionsFor(resource).lease();
+            LockOptions probe = LockOptions.defaults().withLease(lease).withWaitAtMost(Duration.ZERO);
+            locks.acquire(resource, probe).close();
             return "The lock is not held.";
         } catch (LockNotAcquiredException e) {
             return "This instance does not hold the lock. Call the instance that holds it. "

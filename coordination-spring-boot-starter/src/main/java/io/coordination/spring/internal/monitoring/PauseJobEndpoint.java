@@ -9,13 +9,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /** Lets an operator pause and resume a scheduled job on all instances. */
 @Endpoint(id = "pausejob", defaultAccess = Access.NONE)
-public final class PauseJobEndpoint {
-
-    private final PauseActions actions;
-
-    public PauseJobEndpoint(PauseActions actions) {
-        this.actions = actions;
-    }
+public record PauseJobEndpoint(PauseActions actions) {
 
     @WriteOperation
     public PauseActions.Result pause(String name, SecurityContext security) {

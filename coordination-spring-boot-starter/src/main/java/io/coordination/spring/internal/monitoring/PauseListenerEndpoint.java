@@ -9,13 +9,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /** Lets an operator pause and resume a durable listener on all instances. */
 @Endpoint(id = "pauselistener", defaultAccess = Access.NONE)
-public final class PauseListenerEndpoint {
-
-    private final PauseActions actions;
-
-    public PauseListenerEndpoint(PauseActions actions) {
-        this.actions = actions;
-    }
+public record PauseListenerEndpoint(PauseActions actions) {
 
     @WriteOperation
     public PauseActions.Result pause(String name, SecurityContext security) {

@@ -36,13 +36,7 @@ public final class WorkProblems {
     private static final String RESUME_REMEDY = "Resume it when it may run again.";
 
     /** A problem, with the row that it is about. */
-    public record Found<T>(Finding finding, T row) {
-
-        Found<T> withCause(@Nullable String cause) {
-            return new Found<>(
-                    new Finding(finding.id(), finding.status(), finding.sentence(), finding.remedy(), cause), row);
-        }
-    }
+    public record Found<T>(Finding finding, T row) {}
 
     private WorkProblems() {}
 
@@ -86,23 +80,22 @@ public final class WorkProblems {
                                 ? ""
                                 : ", the oldest for "
                                         + Phrases.duration(row.oldest().toMillis())) + ".",
-                remedy);
+                remedy,
+                null);
     }
 
     public static Stream<Found<ListenerRow>> storedDeadLetters(DurableReport report) {
         return report.listeners().stream()
                 .filter(row -> row.deadLetters() > 0)
                 .map(row -> found(
-                                row,
-                                "stored " + row.topic() + " " + row.listener(),
-                                row.listener() + " has " + row.deadLetters()
-                                        + (row.deadLetters() == 1
-                                                ? " stored dead letter of "
-                                                : " stored dead letters of ")
-                                        + row.topic()
-                                        + ".",
-                                "Fix the cause, then redeliver or discard the messages.")
-                        .withCause(oldestDeadLetter(report, row)
+                        row,
+                        "stored " + row.topic() + " " + row.listener(),
+                        row.listener() + " has " + row.deadLetters()
+                                + (row.deadLetters() == 1 ? " stored dead letter of " : " stored dead letters of ")
+                                + row.topic()
+                                + ".",
+                        "Fix the cause, then redeliver or discard the messages.",
+                        oldestDeadLetter(report, row)
                                 .map(StoredDeadLetterRow::failure)
                                 .orElse(null)));
     }
@@ -121,12 +114,12 @@ public final class WorkProblems {
                 .forEach(letter -> oldest.putIfAbsent(letter.topic() + " " + letter.subscriber(), letter));
         return oldest.values().stream()
                 .map(letter -> found(
-                                letter,
-                                "stored " + letter.topic() + " " + letter.subscriber(),
-                                "The retired listener " + letter.subscriber() + " has stored dead letters of "
-                                        + letter.topic() + ".",
-                                "Discard them. To redeliver them, first start an instance that has the listener.")
-                        .withCause(letter.failure()));
+                        letter,
+                        "stored " + letter.topic() + " " + letter.subscriber(),
+                        "The retired listener " + letter.subscriber() + " has stored dead letters of " + letter.topic()
+                                + ".",
+                        "Discard them. To redeliver them, first start an instance that has the listener.",
+                        letter.failure()));
     }
 
     public static boolean isRetired(DurableReport report, StoredDeadLetterRow letter) {
@@ -151,28 +144,28 @@ public final class WorkProblems {
                 .map(own -> {
                     DeadLetter last = own.get(own.size() - 1);
                     return found(
-                                    last,
-                                    "letters " + node + last.subscriber(),
-                                    last.subscriber() + " on " + node + " has " + own.size()
-                                            + (own.size() == 1 ? " dead letter" : " dead letters") + " of "
-                                            + last.topic()
-                                            + ".",
-                                    "Fix the cause, then redeliver the messages.")
-                            .withCause(display.apply(last.cause()));
+                            last,
+                            "letters " + node + last.subscriber(),
+                            last.subscriber() + " on " + node + " has " + own.size()
+                                    + (own.size() == 1 ? " dead letter" : " dead letters") + " of "
+                                    + last.topic()
+                                    + ".",
+                            "Fix the cause, then redeliver the messages.",
+                            display.apply(last.cause()));
                 });
     }
 
     public static Stream<Found<StuckRow>> stuckOperations(JournalReport report) {
         return report.stuck().stream()
                 .map(row -> found(
-                                row,
-                                "stuck " + row.id(),
-                                Phrases.operation(row.name(), row.operationId()) + " is stuck.",
-                                (row.unknown()
-                                                ? "It is rolled back when an instance can read it, for example after a rolling update."
-                                                : "Fix the cause, then retry the rollback.")
-                                        + " Or undo the work by hand, and mark the operation as resolved. The endpoint stuckoperations shows its arguments.")
-                        .withCause(row.problem()));
+                        row,
+                        "stuck " + row.id(),
+                        Phrases.operation(row.name(), row.operationId()) + " is stuck.",
+                        (row.unknown()
+                                        ? "It is rolled back when an instance can read it, for example after a rolling update."
+                                        : "Fix the cause, then retry the rollback.")
+                                + " Or undo the work by hand, and mark the operation as resolved. The endpoint stuckoperations shows its arguments.",
+                        row.problem()));
     }
 
     public static Optional<Finding> job(JobRow job) {
@@ -219,8 +212,8 @@ public final class WorkProblems {
                 "jobs not shared", "The ticks of jobs are not shared by " + Phrases.instances(nodes) + ".", warning);
     }
 
-    private static <T> Found<T> found(T row, String id, String sentence, String remedy) {
-        return new Found<>(finding(id, sentence, remedy), row);
+    private static <T> Found<T> found(T row, String id, String sentence, String remedy, @Nullable String cause) {
+        return new Found<>(new Finding(id, Status.UP, sentence, remedy, cause), row);
     }
 
     private static Finding finding(String id, String sentence, String remedy) {
