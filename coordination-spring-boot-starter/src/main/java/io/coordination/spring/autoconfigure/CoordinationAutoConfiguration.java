@@ -145,7 +145,7 @@ public final class CoordinationAutoConfiguration {
     @Bean
     ConfigurationAdvice coordinationConfigurationAdvice(
             Environment environment, CoordinationProperties properties, ListableBeanFactory beans) {
-        return new ConfigurationAdvice(environment, properties, beans);
+        return new ConfigurationAdvice(Binder.get(environment), properties, beans);
     }
 
     @Bean

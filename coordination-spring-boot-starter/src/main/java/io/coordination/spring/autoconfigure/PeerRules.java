@@ -153,10 +153,7 @@ final class PeerRules {
         Duration grant = peers.grant();
         rules.validate("peers.grant", () -> group(grant, Duration.ofSeconds(1)));
         rules.validate("peers.max-clock-difference", () -> group(Duration.ofSeconds(1), peers.maxClockDifference()));
-        rules.validate(
-                "peers.members",
-                () -> new PeerGroup(
-                        List.copyOf(peers.members().keySet()), Duration.ofSeconds(1), Duration.ofSeconds(1), true));
+        rules.validate("peers.members", () -> group(Duration.ofSeconds(1), Duration.ofSeconds(1)));
         if (rules.hasErrors()) {
             return;
         }

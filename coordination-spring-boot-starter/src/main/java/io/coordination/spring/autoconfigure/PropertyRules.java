@@ -58,9 +58,7 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
                 properties.caches().local(), properties.caches().shared())) {
             reject("caches.shared", "A cache cannot also be in coordination.caches.local. List it only once.");
         }
-        if (properties.page().slow().isNegative()) {
-            reject("page.slow", "The duration must be 0s or more.");
-        }
+        requireNotNegative("page.slow", properties.page().slow());
     }
 
     private void check(Locks locks) {
@@ -153,12 +151,8 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
                 "messages.buffered-bytes",
                 () -> sample.withBufferedBytes(messages.bufferedBytes().toBytes()));
         validate("messages.patience", () -> sample.withPatience(messages.patience()));
-        if (messages.retention().isNegative()) {
-            reject("messages.retention", "The duration must be 0s or more.");
-        }
-        if (messages.unreadableTimeout().isNegative()) {
-            reject("messages.unreadable-timeout", "The duration must be 0s or more.");
-        }
+        requireNotNegative("messages.retention", messages.retention());
+        requireNotNegative("messages.unreadable-timeout", messages.unreadableTimeout());
         if (messages.publish() == Publishing.DURABLE) {
             reject(
                     "messages.publish",
@@ -237,6 +231,12 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
     private void requirePositive(String path, int value) {
         if (value < 1) {
             reject(path, "The value must be at least 1.");
+        }
+    }
+
+    private void requireNotNegative(String path, Duration value) {
+        if (value.isNegative()) {
+            reject(path, "The duration must be 0s or more.");
         }
     }
 

@@ -50,7 +50,7 @@ final class BracketNotationValidator {
             int end = trailingElements > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
             problems.put(
                     parsedName,
-                    "This property is not bound to any setting. " + section.keyDescription()
+                    "This property is not bound to any setting. " + section.keyDescription
                             + " with characters other than letters, digits, - and _ must be written in brackets,"
                             + " and quoted in YAML: " + prefix + ".\"[" + name.substring(0, end) + "]\""
                             + name.substring(end) + ".");

@@ -11,11 +11,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Logs at startup what is valid in the configuration, but is probably not what the application needs. */
-public final class ConfigurationAdvice implements SmartInitializingSingleton {
+public record ConfigurationAdvice(Binder properties, CoordinationProperties coordination, ListableBeanFactory beans)
+        implements SmartInitializingSingleton {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination");
 
@@ -36,17 +36,6 @@ public final class ConfigurationAdvice implements SmartInitializingSingleton {
     public static final String LOCAL_LOCKS_REMEDY =
             "Set coordination.defaults=v2, which keeps the locks in the application's database or Redis, and fences them."
                     + " If there is only one instance, set coordination.store=local.";
-
-    private final Binder properties;
-    private final CoordinationProperties coordination;
-    private final ListableBeanFactory beans;
-
-    public ConfigurationAdvice(
-            Environment environment, CoordinationProperties coordination, ListableBeanFactory beans) {
-        this.properties = Binder.get(environment);
-        this.coordination = coordination;
-        this.beans = beans;
-    }
 
     /** Whether locks are local only because no property selects a store, although there is a database or Redis. */
     public boolean ignoresSharedStore() {

@@ -170,7 +170,7 @@ public final class EnvironmentVariables {
      * variable matches several entries.
      */
     private @Nullable ConfigurationPropertyName entryName(NamedSection section, ParsedVariable parsed) {
-        String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
+        String key = String.join(section.separator, parsed.words()).toLowerCase(Locale.ROOT);
         Variable variable = new Variable(nameOf(parsed.variable()), key);
         Map<String, ConfigurationPropertyName> entries = explicitEntries(section);
         List<String> matching = variable.findMatches(entries.keySet());

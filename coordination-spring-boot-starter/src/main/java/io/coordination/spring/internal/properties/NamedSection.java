@@ -13,8 +13,11 @@ public enum NamedSection {
     @SuppressWarnings("ImmutableEnumChecker") // ConfigurationPropertyName only caches its text and hash code
     private final ConfigurationPropertyName prefix;
 
-    private final String keyDescription;
-    private final String separator;
+    /** Describes the kind of key for the start of an error message, such as "A lock name". */
+    final String keyDescription;
+
+    /** Joins the words of a key that appears only in an environment variable. */
+    final String separator;
 
     NamedSection(String prefix, String keyDescription, String separator) {
         this.prefix = ConfigurationPropertyName.of(prefix);
@@ -24,16 +27,6 @@ public enum NamedSection {
 
     public ConfigurationPropertyName prefix() {
         return prefix;
-    }
-
-    /** Describes the kind of key for the start of an error message, such as "A lock name". */
-    String keyDescription() {
-        return keyDescription;
-    }
-
-    /** Returns the separator that joins the words of a key that appears only in an environment variable. */
-    String separator() {
-        return separator;
     }
 
     /** Returns whether an entry has nested properties rather than a plain value. */

@@ -30,15 +30,8 @@ import org.springframework.validation.Validator;
  * Binds the properties under {@code coordination} and reports all invalid ones together, whereas Spring Boot stops at
  * the first property that it cannot convert. Other properties pass through unchanged.
  */
-public final class StrictBindHandlerAdvisor implements ConfigurationPropertiesBindHandlerAdvisor {
-
-    private final ConfigurableEnvironment environment;
-    private final ListableBeanFactory beans;
-
-    public StrictBindHandlerAdvisor(ConfigurableEnvironment environment, ListableBeanFactory beans) {
-        this.environment = environment;
-        this.beans = beans;
-    }
+public record StrictBindHandlerAdvisor(ConfigurableEnvironment environment, ListableBeanFactory beans)
+        implements ConfigurationPropertiesBindHandlerAdvisor {
 
     @Override
     public BindHandler apply(BindHandler parent) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
@@ -125,11 +126,12 @@ public final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/internal/defaults-*.properties");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
+        ReflectionHints reflection = hints.reflection();
         Stream.concat(OPENED_CLASSES.stream(), SpringTasks.WRAPPER_CLASS_NAMES.stream())
                 .forEach(name -> ifPresent(name, classLoader, type -> registerFields(type, hints)));
-        ValueHints.registerFields(SimpleKey.class, hints.reflection());
+        ValueHints.registerFields(SimpleKey.class, reflection);
         // The names of the properties are read from the fields
-        ValueHints.registerFields(CoordinationProperties.class, hints.reflection());
+        ValueHints.registerFields(CoordinationProperties.class, reflection);
         Stream.of(
                         CacheManager.class.getName(),
                         "org.springframework.jdbc.support.SQLExceptionTranslator",
@@ -137,30 +139,21 @@ public final class StarterHints implements RuntimeHintsRegistrar {
                 .filter(name -> ClassUtils.isPresent(name, classLoader))
                 .map(name -> AopProxyUtils.completeJdkProxyInterfaces(ClassUtils.resolveClassName(name, classLoader)))
                 .forEach(hints.proxies()::registerJdkProxy);
-        hints.reflection()
-                .registerTypeIfPresent(
-                        classLoader,
-                        "org.springframework.data.redis.cache.RedisCache",
-                        MemberCategory.INVOKE_DECLARED_METHODS);
-        hints.reflection()
-                .registerTypeIfPresent(
-                        classLoader,
-                        "org.springframework.orm.jpa.JpaTransactionManager",
-                        type -> type.withMethod("createEntityManagerForTransaction", List.of(), ExecutableMode.INVOKE));
+        reflection.registerTypeIfPresent(
+                classLoader, "org.springframework.data.redis.cache.RedisCache", MemberCategory.INVOKE_DECLARED_METHODS);
+        reflection.registerTypeIfPresent(
+                classLoader,
+                "org.springframework.orm.jpa.JpaTransactionManager",
+                type -> type.withMethod("createEntityManagerForTransaction", List.of(), ExecutableMode.INVOKE));
         ifPresent(Boot3HealthIndicator.TYPE, classLoader, hints.proxies()::registerJdkProxy);
         for (String name : Boot3HealthIndicator.REFLECTED) {
-            hints.reflection()
-                    .registerTypeIfPresent(
-                            classLoader,
-                            name,
-                            MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS,
-                            MemberCategory.INVOKE_PUBLIC_METHODS);
+            reflection.registerTypeIfPresent(
+                    classLoader, name, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS, MemberCategory.INVOKE_PUBLIC_METHODS);
         }
-        hints.reflection()
-                .registerTypeIfPresent(
-                        classLoader,
-                        "redis.clients.jedis.UnifiedJedis",
-                        type -> type.withMethod("pipelined", List.of(), ExecutableMode.INVOKE));
+        reflection.registerTypeIfPresent(
+                classLoader,
+                "redis.clients.jedis.UnifiedJedis",
+                type -> type.withMethod("pipelined", List.of(), ExecutableMode.INVOKE));
         if (ClassUtils.isPresent("io.r2dbc.spi.Connection", classLoader)) {
             hints.proxies()
                     .registerJdkProxy(
@@ -168,17 +161,14 @@ public final class StarterHints implements RuntimeHintsRegistrar {
         }
         for (String event :
                 List.of("Load", "Persist", "PreUpdate", "PreDelete", "PreCollectionUpdate", "PreCollectionRemove")) {
-            hints.reflection()
-                    .registerTypeIfPresent(
-                            classLoader,
-                            "org.hibernate.event.spi." + event + "Event",
-                            MemberCategory.INVOKE_PUBLIC_METHODS);
+            reflection.registerTypeIfPresent(
+                    classLoader, "org.hibernate.event.spi." + event + "Event", MemberCategory.INVOKE_PUBLIC_METHODS);
         }
-        CALLED_CLASSES.forEach(name ->
-                hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_METHODS));
-        DRIVERS.forEach(name -> hints.reflection()
-                .registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
-        OPTIONAL_LIBRARY_CLASSES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
+        CALLED_CLASSES.forEach(
+                name -> reflection.registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_METHODS));
+        DRIVERS.forEach(name ->
+                reflection.registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
+        OPTIONAL_LIBRARY_CLASSES.forEach(name -> reflection.registerTypeIfPresent(classLoader, name));
     }
 
     /** Registers the fields individually, because Spring 6 and 7 use different member categories for all fields. */
