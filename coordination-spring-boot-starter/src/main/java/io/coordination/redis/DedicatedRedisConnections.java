@@ -33,7 +33,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private final boolean isImplicit;
     private final RedisDriver mainDriver;
     private final RedisDriver renewalDriver;
-    private final LongAdder droppedMessages = new LongAdder();
+    final LongAdder droppedMessages = new LongAdder();
 
     /** Creates connections with the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory applicationFactory) {
@@ -55,14 +55,6 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     FactoryOrigin origin() {
         return followed.origin();
-    }
-
-    void countDroppedMessage() {
-        droppedMessages.increment();
-    }
-
-    long droppedMessages() {
-        return droppedMessages.sum();
     }
 
     /**

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.Lifecycle;
@@ -16,6 +18,8 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** The application's connection factory, which may lead to another Redis from some point on. Thread-safe. */
 final class FollowedFactory implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /**
      * @param address null if the factory is of an unknown kind
@@ -28,18 +32,19 @@ final class FollowedFactory implements AutoCloseable {
 
     private final RedisConnectionFactory factory;
     private final Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier;
-    private final ConnectionFactoryRestarter restarter;
     private final Executor workers = Workers.onDemand("coordination-redis-connect");
     private final Mutex switchLock = new Mutex();
+    private final Mutex startLock = new Mutex();
     private volatile Route route;
     private volatile Runnable onSwitch = () -> {};
+    private volatile boolean isRestartAllowed;
+    private volatile boolean hasRestarted;
 
     /** @param copier returns a factory with the same settings and a pool of its own, or null */
     FollowedFactory(
             RedisConnectionFactory factory, Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier) {
         this.factory = factory;
         this.copier = copier;
-        this.restarter = new ConnectionFactoryRestarter(factory);
         this.route = routeTo(origin());
     }
 
@@ -55,8 +60,9 @@ final class FollowedFactory implements AutoCloseable {
         return route.copy() instanceof Lifecycle pool ? Optional.of(pool) : Optional.empty();
     }
 
+    /** Until this call, a stopped factory is not restarted, because the context may be paused rather than shutting down. */
     void allowRestart() {
-        restarter.allowRestart();
+        isRestartAllowed = true;
     }
 
     /** Returns the origin for a thread without thread-locals, because a proxy may select the factory of a tenant. */
@@ -74,12 +80,29 @@ final class FollowedFactory implements AutoCloseable {
     /** Returns the factory that is to open the next connection. May block while that factory starts. */
     RedisConnectionFactory prepare() {
         if (route.copy() == null) {
-            restarter.startIfStopped();
+            startIfStopped();
         }
         if (isReplaced(route.origin())) {
             follow();
         }
         return Objects.requireNonNullElse(route.copy(), factory);
+    }
+
+    /**
+     * Restarts a factory that Spring has stopped during application shutdown. Copying the factory would not work,
+     * because subclasses and static replica lists cannot be copied.
+     */
+    private void startIfStopped() {
+        if (!isRestartAllowed || !(factory instanceof Lifecycle lifecycle)) {
+            return;
+        }
+        startLock.run(() -> {
+            if (isRestartAllowed && !lifecycle.isRunning()) {
+                log.debug("Restarting the Redis connection factory because locks need it during shutdown");
+                hasRestarted = true;
+                lifecycle.start();
+            }
+        });
     }
 
     private void follow() {
@@ -99,7 +122,11 @@ final class FollowedFactory implements AutoCloseable {
 
     @Override
     public void close() {
-        restarter.close();
+        isRestartAllowed = false;
+        // Spring destroys only the factories that it created
+        if (hasRestarted && factory instanceof Lifecycle lifecycle && lifecycle.isRunning()) {
+            lifecycle.stop();
+        }
         destroyCopy(route);
     }
 

@@ -70,10 +70,6 @@ final class LettuceConnector {
         return isClosed ? CompletableFuture.completedFuture(true) : connection.closeAsync();
     }
 
-    boolean isCluster() {
-        return factory.isClusterAware();
-    }
-
     /** Opens a connection for commands. The returned future completes within {@link RedisDriver#TIMEOUT}. */
     CompletableFuture<OpenConnection> connect() {
         return openWithTimeout(this::open, OpenConnection::close);

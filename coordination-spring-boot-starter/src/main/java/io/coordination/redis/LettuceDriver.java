@@ -63,7 +63,7 @@ final class LettuceDriver implements RedisDriver {
 
     @Override
     public boolean isCluster() {
-        return connector.isCluster();
+        return factory.isClusterAware();
     }
 
     @Override

@@ -54,14 +54,12 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     }
 
     /** Returns the subscription, or null while the mailbox is stopped. */
-    private @Nullable RedisSubscription use() {
-        synchronized (this) {
-            isUsed = true;
-            if (isRunning && subscription == null) {
-                subscription = subscribe();
-            }
-            return subscription;
+    private synchronized @Nullable RedisSubscription use() {
+        isUsed = true;
+        if (isRunning && subscription == null) {
+            subscription = subscribe();
         }
+        return subscription;
     }
 
     @Override

@@ -123,7 +123,7 @@ final class RedisSubscription {
                 dispatcher.execute(() -> dispatch(text));
             }
         } catch (RejectedExecutionException full) {
-            connections.countDroppedMessage();
+            connections.droppedMessages.increment();
             log.debug("Dropping a message of {}, because too many are waiting", channel);
         }
     }

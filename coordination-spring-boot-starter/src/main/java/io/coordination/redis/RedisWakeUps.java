@@ -64,7 +64,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
 
     /** {@return how many wake-ups and packets of the mailbox were dropped, because too many were waiting} */
     public long droppedMessages() {
-        return redis.droppedMessages();
+        return redis.droppedMessages.sum();
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.coordination.redis;
 
 import io.coordination.redis.RedisDriver.Invocation;
 import io.coordination.runtime.SecureNonces;
+import io.coordination.runtime.internal.Mutex;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class Sharding {
     private final RedisDriver redis;
     private final String keyPrefix;
     private final String highestTokenKey;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Mutex lock = new Mutex();
     private volatile @Nullable CompletableFuture<Boolean> probe;
     private volatile boolean isSharded;
 
@@ -52,18 +52,15 @@ final class Sharding {
         if (started != null && !started.isCompletedExceptionally()) {
             return started;
         }
-        lock.lock();
-        try {
-            started = probe;
-            if (started == null || started.isCompletedExceptionally()) {
-                started = (redis.isCluster() ? CompletableFuture.completedFuture(true) : probe())
+        return lock.call(() -> {
+            CompletableFuture<Boolean> latest = probe;
+            if (latest == null || latest.isCompletedExceptionally()) {
+                latest = (redis.isCluster() ? CompletableFuture.completedFuture(true) : probe())
                         .thenApply(found -> isSharded = found);
-                probe = started;
+                probe = latest;
             }
-            return started;
-        } finally {
-            lock.unlock();
-        }
+            return latest;
+        });
     }
 
     private CompletableFuture<Boolean> probe() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,16 +85,14 @@ final class TemplateDriver implements RedisDriver {
     /** In a cluster, each property name is prefixed with the address of its server and a dot. */
     @Override
     public List<Properties> info(String section) {
-        @Nullable
-        Properties info = redis.execute((RedisCallback<Properties>)
-                connection -> connection.serverCommands().info(section));
+        RedisCallback<Properties> query =
+                connection -> connection.serverCommands().info(section);
+        Properties info = Objects.requireNonNullElseGet(redis.execute(query), Properties::new);
         Map<String, Properties> byServer = new HashMap<>();
-        for (String name : info == null ? Set.<String>of() : info.stringPropertyNames()) {
+        for (String name : info.stringPropertyNames()) {
             int dot = name.lastIndexOf('.');
             byServer.computeIfAbsent(name.substring(0, dot + 1), server -> new Properties())
-                    .setProperty(
-                            name.substring(dot + 1),
-                            Objects.requireNonNull(info).getProperty(name));
+                    .setProperty(name.substring(dot + 1), info.getProperty(name));
         }
         return List.copyOf(byServer.values());
     }
