@@ -49,7 +49,7 @@ public final class FreshDataAutoConfiguration {
                 TransactionSnapshotChecker snapshots, ObjectProvider<FenceRuntime> fencing) {
             FenceRuntime fences = fencing.getIfUnique();
             return new PersistenceContextRefresher(
-                    snapshots.warnings, snapshots, fences == null ? connection -> {} : fences::beforeRead);
+                    snapshots.warnings(), snapshots, fences == null ? connection -> {} : fences::beforeRead);
         }
     }
 

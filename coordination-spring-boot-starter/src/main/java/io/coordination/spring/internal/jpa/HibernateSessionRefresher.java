@@ -17,30 +17,16 @@ import org.hibernate.engine.spi.SessionImplementor;
  * not suitable: it runs one statement per entity, cascades to modified entities, and detaches collections that the
  * application still references.
  */
-final class HibernateSessionRefresher {
-
-    private final StaleReadWarnings warnings;
-    private final TransactionSnapshotChecker snapshots;
-    private final Consumer<Connection> beforeRead;
-
-    HibernateSessionRefresher(
-            StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) {
-        this.beforeRead = beforeRead;
-        this.warnings = warnings;
-        this.snapshots = snapshots;
-    }
+record HibernateSessionRefresher(
+        StaleReadWarnings warnings, TransactionSnapshotChecker snapshots, Consumer<Connection> beforeRead) {
 
     static boolean isSession(Object delegate) {
         return delegate instanceof SessionImplementor;
     }
 
-    private static boolean hasEntities(SessionImplementor session) {
-        return session.getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
-    }
-
     void refresh(Object delegate, Lease lease) {
         SessionImplementor session = (SessionImplementor) delegate;
-        if (!hasEntities(session)) {
+        if (session.getPersistenceContextInternal().getNumberOfManagedEntities() == 0) {
             checkSnapshot(session, lease);
             return;
         }
@@ -64,12 +50,12 @@ final class HibernateSessionRefresher {
         RefreshSelection selection =
                 new RefreshSelection(session, entries, lease.resource().key(), limit);
         unverified.spendRows(selection.rowCount());
-        selection.currentEntities().forEach(unverified::remove);
+        selection.currentEntities.forEach(unverified::remove);
         if (!selection.isComplete()) {
             warnings.report(StaleRead.TOO_MANY_ENTITIES, lease, limit);
         }
-        EntityReader.reread(session, selection.entities(), beforeRead);
-        for (LoadedEntity entity : selection.entities()) {
+        EntityReader.reread(session, selection.entities, beforeRead);
+        for (LoadedEntity entity : selection.entities) {
             Staleness staleness = entity.staleness();
             unverified.update(entity.instance(), staleness == null && hasOldSnapshot ? Staleness.SNAPSHOT : staleness);
             if (staleness == Staleness.NOT_READABLE) {
@@ -90,8 +76,6 @@ final class HibernateSessionRefresher {
         if (!session.isTransactionInProgress()) {
             return !SessionConnections.endImplicitTransaction(session);
         }
-        Connection connection =
-                session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
-        return snapshots.check(session.getFactory(), connection, lease);
+        return snapshots.check(session.getFactory(), SessionConnections.connectionOf(session), lease);
     }
 }

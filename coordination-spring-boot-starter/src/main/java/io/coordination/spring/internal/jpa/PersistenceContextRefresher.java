@@ -34,21 +34,17 @@ public final class PersistenceContextRefresher implements LockedWorkListener {
     public void beforeWork(Lease lease) {
         for (Object session : sessions()) {
             if (hibernateRefresher != null && HibernateSessionRefresher.isSession(session)) {
-                refresh(hibernateRefresher, session, lease);
+                try {
+                    hibernateRefresher.refresh(session, lease);
+                } catch (LinkageError incompatibleVersion) {
+                    warnings.report(StaleRead.NOT_READABLE, lease, "this version of Hibernate", incompatibleVersion);
+                }
             } else {
                 warnings.report(
                         StaleRead.UNSUPPORTED_PROVIDER,
                         lease,
                         session.getClass().getName());
             }
-        }
-    }
-
-    private void refresh(HibernateSessionRefresher refresher, Object session, Lease lease) {
-        try {
-            refresher.refresh(session, lease);
-        } catch (LinkageError incompatibleVersion) {
-            warnings.report(StaleRead.NOT_READABLE, lease, "this version of Hibernate", incompatibleVersion);
         }
     }
 

@@ -16,8 +16,11 @@ final class RefreshSelection {
 
     private final SessionImplementor session;
     private final int limit;
-    private final List<LoadedEntity> entities = new ArrayList<>();
-    private final List<Object> currentEntities = new ArrayList<>();
+    final List<LoadedEntity> entities = new ArrayList<>();
+
+    /** The entities that need no read, because their transaction has locked their rows. */
+    final List<Object> currentEntities = new ArrayList<>();
+
     private int rowCount;
     private boolean isComplete = true;
 
@@ -80,15 +83,6 @@ final class RefreshSelection {
         }
         rowCount += additionalRows;
         return true;
-    }
-
-    List<LoadedEntity> entities() {
-        return entities;
-    }
-
-    /** Returns the entities that need no read, because their transaction has locked their rows. */
-    List<Object> currentEntities() {
-        return currentEntities;
     }
 
     int rowCount() {

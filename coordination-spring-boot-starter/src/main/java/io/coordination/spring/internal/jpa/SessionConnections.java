@@ -144,7 +144,7 @@ final class SessionConnections {
         }
     }
 
-    private static Connection connectionOf(SessionImplementor session) {
+    static Connection connectionOf(SessionImplementor session) {
         return session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
     }
 

@@ -223,8 +223,8 @@ final class StaleWriteGuard
         UnverifiedEntities unverified = UnverifiedEntities.of(session);
         unverified.whileReading(() -> {
             RuntimeException cause = null;
-            try (EntityRowComparator comparator = new EntityRowComparator(
-                    session, session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection(), 1)) {
+            try (EntityRowComparator comparator =
+                    new EntityRowComparator(session, SessionConnections.connectionOf(session), 1)) {
                 if (!hasChanged.test(comparator)) {
                     return;
                 }

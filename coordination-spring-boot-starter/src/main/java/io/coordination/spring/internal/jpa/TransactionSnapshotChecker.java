@@ -16,15 +16,9 @@ import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Warns if the caller's transaction reads from a snapshot that is older than the lock. */
-public final class TransactionSnapshotChecker implements LockedWorkListener {
+public record TransactionSnapshotChecker(StaleReadWarnings warnings) implements LockedWorkListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-
-    public final StaleReadWarnings warnings;
-
-    public TransactionSnapshotChecker(StaleReadWarnings warnings) {
-        this.warnings = warnings;
-    }
 
     @Override
     public void beforeWork(Lease lease) {
