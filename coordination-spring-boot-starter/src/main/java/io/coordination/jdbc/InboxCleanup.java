@@ -65,7 +65,7 @@ public final class InboxCleanup {
         this.inbox = inbox;
         this.self = self;
         this.members = members;
-        this.tables = inbox.highWaterMarks().stream()
+        this.tables = inbox.highWaterMarks.stream()
                 .map(marks -> new LastUseRows(marks, application, cluster))
                 .toList();
     }
@@ -75,7 +75,7 @@ public final class InboxCleanup {
      * method every few seconds, and before shutdown.
      */
     public void recordNewRows() {
-        for (UsedRow row : List.copyOf(inbox.usedRows())) {
+        for (UsedRow row : List.copyOf(inbox.usedRows)) {
             if (!recorded.contains(row)) {
                 Kind kind = processes().anyMatch(row.sender()::equals) ? Kind.PROCESS : Kind.STORE;
                 forEachTable((table, format) -> {
@@ -84,7 +84,7 @@ public final class InboxCleanup {
                     }
                 });
             }
-            inbox.usedRows().remove(row);
+            inbox.usedRows.remove(row);
         }
     }
 
@@ -94,7 +94,7 @@ public final class InboxCleanup {
      */
     public void renewOwnRows() {
         forEachTable((table, format) ->
-                table.forEachWithReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {
+                table.forEachWithReceiver(format.replaceUnsupportedCharacters(inbox.receiver), use -> {
                     if (use.kind() == Kind.STORE) {
                         renew(table, use);
                     }

@@ -59,13 +59,15 @@ public final class JdbcInbox implements Inbox {
 
     private final InboxTable table;
     private final PlatformTransactionManager transactionManager;
-    private final String receiver;
+    final String receiver;
 
     /** One table per data source. */
-    private final List<HighWaterMarks> highWaterMarks;
+    final List<HighWaterMarks> highWaterMarks;
 
     private final ListenerConnections connections = new ListenerConnections();
-    private final Set<UsedRow> usedRows = ConcurrentHashMap.newKeySet();
+
+    /** The cleanup removes the rows that it has processed. */
+    final Set<UsedRow> usedRows = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an inbox that uses the default table, {@value InboxTable#DEFAULT_NAME}.
@@ -163,41 +165,25 @@ public final class JdbcInbox implements Inbox {
         // Delete by id: on MariaDB and MySQL, a delete that scans the table would wait for the rows of all running
         // handlers
         String delete = "delete from " + table.name() + " where id = ?";
-        transactionTemplate()
-                .executeWithoutResult(status -> runInTransaction(jdbc -> {
-                    List<String> ids = jdbc.queryForList(find, String.class, receiver, sender.toString());
-                    ids.forEach(id -> jdbc.update(delete, id));
-                    return ids;
-                }));
+        runInTransaction(jdbc -> {
+            List<String> ids = jdbc.queryForList(find, String.class, receiver, sender.toString());
+            ids.forEach(id -> jdbc.update(delete, id));
+            return ids;
+        });
     }
 
     @Override
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where receiver = ?";
-        List<String> senders = transactionTemplate()
-                .execute(status -> runInTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
-        return Objects.requireNonNull(senders).stream().map(ProcessId::parse).collect(Collectors.toSet());
-    }
-
-    String receiver() {
-        return receiver;
-    }
-
-    List<HighWaterMarks> highWaterMarks() {
-        return highWaterMarks;
-    }
-
-    /** Returns the live set of used rows. The cleanup removes the rows that it has processed. */
-    Set<UsedRow> usedRows() {
-        return usedRows;
+        List<String> senders = runInTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver));
+        return senders.stream().map(ProcessId::parse).collect(Collectors.toSet());
     }
 
     private <T> T runInTransaction(Function<Session, T> statement) {
-        return HighWaterMarks.forCurrentTransaction(highWaterMarks).run(statement);
-    }
-
-    private TransactionTemplate transactionTemplate() {
-        return new TransactionTemplate(transactionManager, new DefaultTransactionDefinition(propagation()));
+        TransactionTemplate template =
+                new TransactionTemplate(transactionManager, new DefaultTransactionDefinition(propagation()));
+        return Objects.requireNonNull(template.execute(
+                status -> HighWaterMarks.forCurrentTransaction(highWaterMarks).run(statement)));
     }
 
     /**

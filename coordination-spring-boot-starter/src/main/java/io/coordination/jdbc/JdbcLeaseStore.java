@@ -19,7 +19,6 @@ import io.coordination.jdbc.internal.lock.WakeUpEncryption;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.RowSweep;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.schema.TableStatus;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.BlockingLeaseStore;
 import io.coordination.lock.LeaseBatches;
@@ -133,11 +132,9 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @throws SQLException if the database does not respond
      */
     public void check() throws SQLException {
-        TableStatus status =
-                tables.check(database, jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
         unwrapSqlException(() -> {
-            tables.require(status, "");
-            return status;
+            tables.require(database, "", jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
+            return true;
         });
     }
 

@@ -140,13 +140,7 @@ public final class TableMailbox implements Mailbox {
 
     private <T> T run(Function<Session, T> statement) {
         try {
-            return database.call(jdbc -> {
-                try {
-                    return statement.apply(jdbc);
-                } catch (DataAccessException failure) {
-                    throw tables.explain(jdbc, failure);
-                }
-            });
+            return database.call(jdbc -> tables.run(jdbc, statement));
         } catch (DataAccessException failure) {
             RuntimeException translated = tables.translateFailure(failure, "");
             if (translated != failure && warning.once()) {

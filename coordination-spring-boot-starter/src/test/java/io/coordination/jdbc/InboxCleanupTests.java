@@ -154,8 +154,7 @@ class InboxCleanupTests {
         ProcessId other = new ProcessId("topic-3c4d", 1);
         Instance returningInstance = new Instance("a").handle(TOPIC, 1).handle(other, 1);
         advanceDays(8);
-        LastUseRows lastUseRows =
-                new LastUseRows(returningInstance.inbox.highWaterMarks().get(0), "shop", "production");
+        LastUseRows lastUseRows = new LastUseRows(returningInstance.inbox.highWaterMarks.get(0), "shop", "production");
         List<LastUseRows.LastUse> staleRows = new ArrayList<>();
         lastUseRows.forEachOlderThan(Duration.ofDays(7), staleRows::add);
 

@@ -86,7 +86,7 @@ public record ScriptGenerator(List<TableChange> changes) {
 
     /** Semicolons are only at the ends of lines or inside plain quotes, so that every tool splits the script alike. */
     private static String conditionalStatement(Catalog catalog, TableChange change) {
-        String count = change.countQuery(catalog, change.table());
+        String count = catalog.countColumns(change.table(), change.column());
         String statement = withSettingsFor(catalog, change.statement(change.table()));
         String sql = switch (catalog) {
             case POSTGRESQL ->

@@ -133,7 +133,7 @@ class UpdateCountsTests {
         cleanup.recordNewRows();
         cleanup.renewOwnRows();
 
-        LastUseRows lastUseRows = new LastUseRows(inbox.highWaterMarks().get(0), name, name);
+        LastUseRows lastUseRows = new LastUseRows(inbox.highWaterMarks.get(0), name, name);
         lastUseRows.forEachWithReceiver(name, lastUseRows::delete);
 
         assertThat(inbox.senders()).isEmpty();

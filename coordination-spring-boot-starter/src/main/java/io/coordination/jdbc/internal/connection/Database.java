@@ -25,8 +25,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Runs the starter's statements. It provides the connection with its timeout and dialect, and explains failures. Work outside the caller's transaction is repeated after a deadlock or a similar failure, so it must be idempotent. Thread-safe.
+ *
+ * @param timeout the maximum time to wait for a response
  */
-public final class Database {
+public record Database(Connections connections, Duration timeout, Explainer explainer) {
 
     private static final int MAX_ATTEMPTS = 5;
     private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(2);
@@ -45,17 +47,6 @@ public final class Database {
                 throw explain(session, failure);
             }
         }
-    }
-
-    private final Connections connections;
-    private final Duration timeout;
-    private final Explainer explainer;
-
-    /** @param timeout the maximum time to wait for a response */
-    public Database(Connections connections, Duration timeout, Explainer explainer) {
-        this.connections = connections;
-        this.timeout = timeout;
-        this.explainer = explainer;
     }
 
     /** Returns the database to which the data source leads on a thread without a tenant. */

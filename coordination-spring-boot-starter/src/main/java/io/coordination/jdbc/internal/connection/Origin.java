@@ -20,13 +20,10 @@ record Origin(DataSource source, boolean isKnown, @Nullable Object url) {
                 : new Origin(pool, true, KnownDataSources.readUrl(pool));
     }
 
-    static Origin withoutTenant(DataSource dataSource) {
-        return WithoutTenant.start(() -> of(dataSource)).join();
-    }
-
     /** Whether a thread without a tenant still has this origin. Takes no connection. */
     boolean isCurrent(DataSource dataSource) {
-        return equals(of(dataSource)) || equals(withoutTenant(dataSource));
+        return equals(of(dataSource))
+                || equals(WithoutTenant.start(() -> of(dataSource)).join());
     }
 
     /** Opens a connection with the current settings of the pool, which it bypasses. */

@@ -153,6 +153,11 @@ public final class Statements {
         return result;
     }
 
+    /** Returns whether the query finds a row. Sends the pending statements. */
+    public boolean hasRow(Sql query) {
+        return !queryNow(query, (row, index) -> index).isEmpty();
+    }
+
     private void add(PendingStatement statement) {
         if (pending.isEmpty() && !settings.isEmpty()) {
             pending.add(withoutResult("begin"));

@@ -15,7 +15,14 @@ final class WithoutTenant {
 
     /** Waits uninterruptibly, because a connection that arrives later would never be closed. */
     static <T> T call(SqlCall<T> call) throws SQLException {
-        return await(start(call));
+        try {
+            return start(call).join();
+        } catch (CompletionException wrapper) {
+            if (wrapper.getCause() instanceof SQLException failure) {
+                throw failure;
+            }
+            throw wrapper.getCause() instanceof RuntimeException failure ? failure : wrapper;
+        }
     }
 
     static <T> CompletableFuture<T> start(SqlCall<T> call) {
@@ -28,17 +35,5 @@ final class WithoutTenant {
             }
         });
         return result;
-    }
-
-    static <T> T await(CompletableFuture<T> result) throws SQLException {
-
-        try {
-            return result.join();
-        } catch (CompletionException wrapper) {
-            if (wrapper.getCause() instanceof SQLException failure) {
-                throw failure;
-            }
-            throw wrapper.getCause() instanceof RuntimeException failure ? failure : wrapper;
-        }
     }
 }

@@ -36,19 +36,15 @@ public enum Catalog {
         return jdbc.query(query + " order by 1 limit 3", (row, index) -> row.getString(1), table);
     }
 
+    /** Returns a query whose count is zero while the table lacks the column. It must not wait for locks on the table. */
     public String countColumns(String table, String column) {
-        return switch (this) {
-            case POSTGRESQL ->
-                "select count(*) from pg_attribute where attrelid = '%s'::regclass and attname = '%s'"
-                        .formatted(table, column);
-            case MYSQL, H2 -> countInInformationSchema(table, column);
-        };
-    }
-
-    /** H2 stores names in the case that its URL selects. MySQL compares them as it does in statements. */
-    private String countInInformationSchema(String table, String column) {
+        if (this == POSTGRESQL) {
+            return "select count(*) from pg_attribute where attrelid = '%s'::regclass and attname = '%s'"
+                    .formatted(table, column);
+        }
         int dot = table.indexOf('.');
         String schema = dot < 0 ? "schema()" : "'" + table.substring(0, dot) + "'";
+        // H2 stores names in the case that its URL selects. MySQL compares them as it does in statements
         String equality = this == H2 ? "upper(%s) = upper(%s)" : "%s = %s";
         return "select count(*) from INFORMATION_SCHEMA.COLUMNS"
                 + " where " + equality.formatted("TABLE_SCHEMA", schema)

@@ -48,13 +48,9 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         };
     }
 
-    /** Returns the name of the database if only the features that need standard SQL work on it, and otherwise null. */
-    default @Nullable String unsupportedProduct() {
-        return null;
-    }
-
+    /** Returns false if only the features that need standard SQL work on this database. */
     default boolean isSupported() {
-        return unsupportedProduct() == null;
+        return true;
     }
 
     /**

@@ -14,8 +14,8 @@ public record GenericDialect(String product) implements Dialect {
     }
 
     @Override
-    public String unsupportedProduct() {
-        return product;
+    public boolean isSupported() {
+        return false;
     }
 
     @Override

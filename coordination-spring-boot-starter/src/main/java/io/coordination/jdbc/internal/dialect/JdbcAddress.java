@@ -25,8 +25,6 @@ public record JdbcAddress(
         @Nullable String password,
         @Nullable String driverClass) {
 
-    private record KnownDriver(String className, String dependency) {}
-
     /** Returns an exception that fails startup. It does not include the URL, which may contain a password. */
     public static InvalidConfigurationPropertyValueException configurationError(String reason) {
         return new SetupException("coordination.store", "jdbc", reason);
@@ -45,11 +43,11 @@ public record JdbcAddress(
 
     private Driver driver() {
         if (driverClass != null) {
-            return load(new KnownDriver(driverClass, "that contains " + driverClass));
+            return load(driverClass, "that contains " + driverClass);
         }
         for (DatabaseProduct product : DatabaseProduct.values()) {
             if (url.startsWith("jdbc:" + product.id() + ":")) {
-                return load(new KnownDriver(product.driverClass, product.driverDependency));
+                return load(product.driverClass, product.driverDependency);
             }
         }
 
@@ -61,13 +59,13 @@ public record JdbcAddress(
         }
     }
 
-    private static Driver load(KnownDriver driver) {
-        if (!ClassUtils.isPresent(driver.className(), null)) {
+    private static Driver load(String className, String dependency) {
+        if (!ClassUtils.isPresent(className, null)) {
             throw configurationError(
-                    "Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency "
-                            + driver.dependency() + ".");
+                    "Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency " + dependency
+                            + ".");
         }
-        return BeanUtils.instantiateClass(ClassUtils.resolveClassName(driver.className(), null), Driver.class);
+        return BeanUtils.instantiateClass(ClassUtils.resolveClassName(className, null), Driver.class);
     }
 
     @Override

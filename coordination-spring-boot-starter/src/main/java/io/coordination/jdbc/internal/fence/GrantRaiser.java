@@ -44,7 +44,7 @@ public final class GrantRaiser implements FencedGrants {
 
     /** Returns the state for a new fenced lease, with the raise of its grant if there was one. */
     LeaseFence createFence(FenceableLease lease, FenceDatabase target) {
-        LeaseFence fence = new LeaseFence(lease, target.table.application());
+        LeaseFence fence = new LeaseFence(LeaseFence.digest(target.table.application(), lease.resource()), lease);
         database = target;
         LeaseFence.Raise raise = raises.remove(lease.resource());
         if (raise != null && raise.row().token() == fence.token()) {

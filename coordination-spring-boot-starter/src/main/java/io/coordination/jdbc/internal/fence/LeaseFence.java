@@ -56,11 +56,7 @@ final class LeaseFence {
 
     volatile boolean hasCommitted;
 
-    LeaseFence(FenceableLease lease, String application) {
-        this(digest(application, lease.resource()), lease);
-    }
-
-    private LeaseFence(String digest, FenceableLease lease) {
+    LeaseFence(String digest, FenceableLease lease) {
         this.lease = lease;
         this.digest = digest;
         this.key = new Token(lease.resource(), lease.peekToken());

@@ -70,7 +70,7 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
     private boolean checkBeforeCommit(Session jdbc, FenceRows rows) {
         if (!rows.noWaitPrefix().isEmpty() && fences.get(0).lease.isAcquiredByCallingThread()) {
             try {
-                return passes(jdbc, rows.checkSql(rows.noWaitPrefix(), fences));
+                return changesRows(jdbc, rows.checkSql(rows.noWaitPrefix(), fences), fences.size());
             } catch (DataAccessException failure) {
                 if (!SqlErrors.isLockTimeout(failure)) {
                     throw failure;
@@ -78,11 +78,7 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
                 requireNoLaterToken(rows);
             }
         }
-        return passes(jdbc, rows.checkSql(fences));
-    }
-
-    private boolean passes(Session jdbc, Sql check) {
-        return countChanges(jdbc, check) == fences.size();
+        return check(jdbc, rows, fences);
     }
 
     private void requireNoLaterToken(FenceRows rows) {
@@ -96,17 +92,17 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
     }
 
     private static boolean check(Session jdbc, FenceRows rows, List<LeaseFence> fences) {
-        return countChanges(jdbc, rows.checkSql(fences)) == fences.size();
+        return changesRows(jdbc, rows.checkSql(fences), fences.size());
     }
 
-    private static int countChanges(Session jdbc, Sql update) {
+    private static boolean changesRows(Session jdbc, Sql update, int expected) {
         jdbc.dialect().limitLockWait(jdbc);
         Statements statements = new Statements(jdbc);
         List<AtomicInteger> counts = jdbc.dialect().usingIndexes(update).stream()
                 .map(statements::count)
                 .toList();
         statements.send();
-        return counts.stream().mapToInt(AtomicInteger::get).sum();
+        return counts.stream().mapToInt(AtomicInteger::get).sum() == expected;
     }
 
     /** The row may only have been deleted, so the next transaction raises the token again. */

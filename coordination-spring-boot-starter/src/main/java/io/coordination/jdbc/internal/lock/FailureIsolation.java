@@ -114,9 +114,6 @@ public final class FailureIsolation {
      * returns the remaining requests.
      */
     private <R, A> List<Request<R, A>> rejectBlocked(List<Request<R, A>> requests, List<Resource> suspects) {
-        if (suspects.isEmpty()) {
-            return requests;
-        }
         Set<Resource> currentlyBlocked = blockedResourceFinder.apply(suspects);
         suspects.stream()
                 .filter(resource -> !currentlyBlocked.contains(resource))

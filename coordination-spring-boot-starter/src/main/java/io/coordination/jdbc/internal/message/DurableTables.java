@@ -20,7 +20,6 @@ import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.jdbc.internal.schema.TableLocation;
 import io.coordination.jdbc.internal.schema.TableSet;
-import io.coordination.jdbc.internal.schema.TableStatus;
 import io.coordination.work.internal.Headers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -146,12 +145,9 @@ public final class DurableTables {
      * database is unavailable.
      */
     public Optional<String> findProblem() {
-        TableStatus status = tables.check(database);
-        if (status instanceof TableStatus.Missing missing) {
-            return Optional.of(StringUtils.capitalize(missing.advice()));
-        }
-        if (status instanceof TableStatus.Unreachable unreachable) {
-            throw unreachable.cause();
+        Optional<String> problem = tables.findProblem(database);
+        if (problem.isPresent()) {
+            return problem.map(StringUtils::capitalize);
         }
         location.prepare();
         headers.refresh();

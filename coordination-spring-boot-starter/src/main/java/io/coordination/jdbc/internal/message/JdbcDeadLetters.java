@@ -46,11 +46,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
     @Override
     public void put(StoredDeadLetter letter) {
         tables.inTransaction(Commit.DURABLE, statements -> {
-            if (statements
-                    .queryNow(
-                            new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()),
-                            DurableTables::mapLong)
-                    .isEmpty()) {
+            if (!statements.hasRow(new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()))) {
                 insert(statements, letter);
             }
             return true;
@@ -177,9 +173,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
     public @Nullable String copyToLog(StoredDeadLetter letter, String node) {
         String key = DurableTables.REDELIVERY_PREFIX + letter.id();
         boolean isNew = tables.inTransaction(Commit.DURABLE, statements -> {
-            boolean isMissing = statements
-                    .queryNow(new Sql("select 1 from " + tables.log + " where id = ?", key), DurableTables::mapLong)
-                    .isEmpty();
+            boolean isMissing = !statements.hasRow(new Sql("select 1 from " + tables.log + " where id = ?", key));
             if (isMissing) {
                 addToLog(statements, letter, node);
             }

@@ -144,8 +144,7 @@ public final class JdbcDeliveries implements Deliveries {
                 "select 1 from " + tables.delivery + " where listener_id = ? and log_position = ?",
                 tables.id(listener, ""),
                 position);
-        return !tables.runWithoutTransaction(statements -> statements.query(sql, DurableTables::mapLong))
-                .isEmpty();
+        return tables.runWithoutTransaction(statements -> statements.hasRow(sql));
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class JournalTables {
 
     /** Throws {@link IllegalStateException} if a table is missing, or the database is not supported. */
     public void verifySchema() {
-        tables.require(tables.check(database), "durable operations cannot run: ");
+        tables.require(database, "durable operations cannot run: ");
         location.prepare();
     }
 

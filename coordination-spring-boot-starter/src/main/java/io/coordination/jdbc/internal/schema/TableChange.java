@@ -1,6 +1,5 @@
 package io.coordination.jdbc.internal.schema;
 
-import io.coordination.jdbc.internal.dialect.Catalog;
 import java.util.List;
 
 /**
@@ -24,15 +23,6 @@ public record TableChange(String release, String table, String column, String de
             new TableChange("0.4", "coordination_outbox", "headers", "text"),
             new TableChange("0.4", "coordination_outbox_log", "headers", "text"),
             new TableChange("0.4", "coordination_outbox_dead_letter", "headers", "text"));
-
-    /**
-     * Returns a query whose count is zero until the change has been made. It must not wait for locks on the table.
-     *
-     * @param name the name that the application uses for the table, possibly with a schema
-     */
-    public String countQuery(Catalog catalog, String name) {
-        return catalog.countColumns(name, column);
-    }
 
     /** Returns the statement that makes the change to the table with this name. */
     public String statement(String name) {

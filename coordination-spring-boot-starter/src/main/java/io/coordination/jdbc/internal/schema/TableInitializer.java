@@ -149,17 +149,13 @@ public final class TableInitializer implements AutoCloseable {
     }
 
     /** Returns the latest failure if the database has not responded since the startup began, and otherwise null. */
-    public @Nullable Throwable outage() {
-        synchronized (this) {
-            return outage;
-        }
+    public synchronized @Nullable Throwable outage() {
+        return outage;
     }
 
     /** Whether the creation of these tables is waiting for the database. */
-    public boolean isPending(TableSet tables) {
-        synchronized (this) {
-            return pending.contains(tables);
-        }
+    public synchronized boolean isPending(TableSet tables) {
+        return pending.contains(tables);
     }
 
     /** Fails like an unreachable database while these tables are pending, so that they are not taken for missing. */
@@ -186,14 +182,12 @@ public final class TableInitializer implements AutoCloseable {
     }
 
     /** Ends the outage if no tables are left. */
-    private @Nullable TableSet nextPending() {
-        synchronized (this) {
-            if (pending.isEmpty()) {
-                outage = null;
-                return null;
-            }
-            return pending.iterator().next();
+    private synchronized @Nullable TableSet nextPending() {
+        if (pending.isEmpty()) {
+            outage = null;
+            return null;
         }
+        return pending.iterator().next();
     }
 
     private void createPending(TableSet tables) {

@@ -8,6 +8,7 @@ import io.coordination.runtime.LogText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,13 +30,17 @@ public record TableSet(Feature feature, String name) implements Database.Explain
         return Database.of(dataSource, timeout, this);
     }
 
-    /** Reads from each table. The database and its driver may log an error if one is missing. */
-    public TableStatus check(Database database) {
-        return check(database, jdbc -> {});
+    /**
+     * Reads from each table. The database and its driver may log an error if one is missing.
+     *
+     * @return what is missing and the remedy, or empty if the tables can be used. Only such an answer may select a weaker mode
+     * @throws DataAccessException if the database does not respond, or reports an unknown error
+     */
+    public Optional<String> findProblem(Database database) {
+        return findProblem(database, jdbc -> {});
     }
 
-    /** @param probe further statements that the feature needs */
-    public TableStatus check(Database database, Consumer<Session> probe) {
+    private Optional<String> findProblem(Database database, Consumer<Session> probe) {
         try {
             database.run(jdbc -> {
                 if (feature.needsDialect()) {
@@ -44,29 +49,33 @@ public record TableSet(Feature feature, String name) implements Database.Explain
                 names(feature).forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0"));
                 probe.accept(jdbc);
             });
-            return new TableStatus.Ready();
+            return Optional.empty();
         } catch (MissingTableException missing) {
-            return new TableStatus.Missing(missing.reason);
+            return Optional.of(missing.reason);
         } catch (IllegalStateException unsupported) {
-            return new TableStatus.Missing(String.valueOf(unsupported.getMessage()));
-        } catch (DataAccessException failure) {
-            return new TableStatus.Unreachable(failure);
+            return Optional.of(String.valueOf(unsupported.getMessage()));
         }
     }
 
+    public void require(Database database, String prefix) {
+        require(database, prefix, jdbc -> {});
+    }
+
     /**
-     * Throws an exception unless the status is ready.
+     * Throws an exception unless the tables can be used.
      *
      * @param prefix the start of the message
+     * @param probe further statements that the feature needs
      * @throws IllegalStateException if only a change of the tables or the configuration can help
      * @throws DataAccessException if the database does not respond
      */
-    public void require(TableStatus status, String prefix) {
-        if (status instanceof TableStatus.Missing missing) {
-            throw new IllegalStateException(StringUtils.capitalize(prefix + missing.advice()));
-        }
-        if (status instanceof TableStatus.Unreachable unreachable) {
-            throw translateFailure(unreachable.cause(), prefix);
+    public void require(Database database, String prefix, Consumer<Session> probe) {
+        try {
+            findProblem(database, probe).ifPresent(problem -> {
+                throw new IllegalStateException(StringUtils.capitalize(prefix + problem));
+            });
+        } catch (DataAccessException failure) {
+            throw translateFailure(failure, prefix);
         }
     }
 

@@ -17,8 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes the missing {@linkplain TableChange changes} for {@code initialize-schema}. A change that cannot be made does
  * not fail the start: the table then works as it did in the release that created it.
+ *
+ * @param tableNames maps the default name of a table to the name that the application uses
  */
-public final class TableUpgrade {
+public record TableUpgrade(List<TableChange> changes, UnaryOperator<String> tableNames) {
 
     private static final Logger log = LoggerFactory.getLogger(TableUpgrade.class);
 
@@ -27,15 +29,6 @@ public final class TableUpgrade {
      * behind it. That must not last until their leases expire.
      */
     private static final int TIMEOUT_SECONDS = 2;
-
-    private final List<TableChange> changes;
-    private final UnaryOperator<String> tableNames;
-
-    /** @param tableNames maps the default name of a table to the name that the application uses */
-    public TableUpgrade(List<TableChange> changes, UnaryOperator<String> tableNames) {
-        this.changes = changes;
-        this.tableNames = tableNames;
-    }
 
     /**
      * Makes the changes in order, and stops with a warning at the first that fails, as later ones may depend on it.
@@ -48,7 +41,11 @@ public final class TableUpgrade {
             try {
                 Optional<Catalog> catalog = DatabaseProduct.of(connection).map(Catalog::of);
                 if (catalog.isPresent()) {
-                    makeIfMissing(connection, table, change.statement(table), change.countQuery(catalog.get(), table));
+                    makeIfMissing(
+                            connection,
+                            table,
+                            change.statement(table),
+                            catalog.get().countColumns(table, change.column()));
                 }
             } catch (SQLException failure) {
                 log.warn(

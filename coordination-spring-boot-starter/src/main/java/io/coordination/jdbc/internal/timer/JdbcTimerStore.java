@@ -82,7 +82,7 @@ public final class JdbcTimerStore implements TimerStore {
         if (!exists()) {
             createTable.run();
         }
-        timerTable.require(timerTable.check(database), REFUSAL);
+        timerTable.require(database, REFUSAL);
         for (HeadersColumn column : List.of(tables.headers, outbox.headers)) {
             if (!column.existsNow()) {
                 throw new IllegalStateException(
@@ -91,9 +91,7 @@ public final class JdbcTimerStore implements TimerStore {
         }
         tables.inTransaction(Commit.DURABLE, statements -> {
             // An insert would wait for the instance that is firing
-            if (statements
-                    .queryNow(tables.timerMark.selectSql(), DurableTables::mapLong)
-                    .isEmpty()) {
+            if (!statements.hasRow(tables.timerMark.selectSql())) {
                 statements.insertIfAbsent(
                         new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") ")
                                 .add(tables.timerMark.valuesSql()));

@@ -30,7 +30,7 @@ record TimerFiring(DurableTables tables, OutboxWriter outbox) {
         List<DueTimer> fired = tables.inReadCommittedTransaction(statements -> {
             Dialect dialect = statements.dialect;
             Sql lockMark = tables.timerMark.selectSql().add(dialect.forUpdateSkipLocked());
-            if (statements.queryNow(lockMark, DurableTables::mapLong).isEmpty()) {
+            if (!statements.hasRow(lockMark)) {
                 return List.of();
             }
             List<DueTimer> due =

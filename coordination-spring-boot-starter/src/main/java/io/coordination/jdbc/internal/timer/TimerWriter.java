@@ -21,20 +21,10 @@ import org.springframework.dao.ConcurrencyFailureException;
  * would lock a gap on MariaDB and MySQL, and so block other timers. It would also miss a row that another transaction
  * is replacing.
  */
-final class TimerWriter {
+record TimerWriter(DurableTables tables, OutboxWriter outbox, CallersTransaction transaction) {
 
     /** A further attempt is needed only if another transaction deletes the row between the two statements. */
     private static final int MAX_ATTEMPTS = 32;
-
-    private final DurableTables tables;
-    private final OutboxWriter outbox;
-    private final CallersTransaction transaction;
-
-    TimerWriter(DurableTables tables, OutboxWriter outbox, CallersTransaction transaction) {
-        this.tables = tables;
-        this.outbox = outbox;
-        this.transaction = transaction;
-    }
 
     /** @param label the id in characters that the table can store */
     void set(TimerName name, String label, DueTime due, Body payload, Headers headers) {

@@ -14,20 +14,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * Gives listeners their share of a full pool. A listener's few threads would queue behind hundreds of requests for each
  * message, and so fall ever further behind. Once a listener has had to wait, it keeps each connection for the next
  * messages of the same tenant, for up to a second. Thread-safe.
  */
-public final class ListenerConnections implements ListenerTransaction.ConnectionSupply {
+public final class ListenerConnections {
 
     private static final long SLOW_WAIT_NANOS = Duration.ofMillis(100).toNanos();
     private static final long KEEP_AFTER_SLOW_WAIT_NANOS =
@@ -36,10 +34,6 @@ public final class ListenerConnections implements ListenerTransaction.Connection
 
     /** Covers the poll for the next messages. */
     private static final Duration MAX_IDLE_TIME = Duration.ofMillis(100);
-
-    private static final boolean HAS_HIBERNATE = Stream.of(
-                    "org.hibernate.engine.spi.SessionImplementor", "org.springframework.orm.jpa.JpaTransactionManager")
-            .allMatch(name -> ClassUtils.isPresent(name, ListenerConnections.class.getClassLoader()));
 
     private static final class Kept {
 
@@ -63,9 +57,8 @@ public final class ListenerConnections implements ListenerTransaction.Connection
     private final SerialTask closer =
             SerialTask.standalone("The return of connections", "coordination-listener-connections", this::closeIdle);
 
-    @Override
-    public boolean run(
-            PlatformTransactionManager manager, HandlerInvocation invocation, Predicate<Runnable> transaction) {
+    /** @param transaction runs the transaction, and in it the given callback just before the listener */
+    boolean run(PlatformTransactionManager manager, HandlerInvocation invocation, Predicate<Runnable> transaction) {
         long startedAt = System.nanoTime();
         Kept kept = takeOrOpen(manager, invocation, startedAt);
         Runnable beforeListener = () -> {
@@ -113,7 +106,7 @@ public final class ListenerConnections implements ListenerTransaction.Connection
         Optional.ofNullable(candidates.pollLast()).ifPresent(other -> other.connection.close());
         KeptConnection connection = manager instanceof DataSourceTransactionManager jdbc
                 ? KeptConnection.Jdbc.open(jdbc)
-                : HAS_HIBERNATE ? KeptSession.open(manager) : null;
+                : OptionalLibraries.HAS_HIBERNATE ? KeptSession.open(manager) : null;
         return connection == null ? null : new Kept(connection, tenant);
     }
 

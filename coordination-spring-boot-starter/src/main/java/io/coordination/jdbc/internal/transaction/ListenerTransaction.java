@@ -42,13 +42,6 @@ public record ListenerTransaction(
         boolean run(TransactionStatus status, Runnable listener);
     }
 
-    /** Decides which connection the transaction of a listener uses. */
-    public interface ConnectionSupply {
-
-        /** @param transaction runs the transaction, and in it the given callback just before the listener */
-        boolean run(PlatformTransactionManager manager, HandlerInvocation invocation, Predicate<Runnable> transaction);
-    }
-
     /** Carries an exception out of the transaction, if it is checked or could be taken for a failure of the commit. */
     private static final class ListenerFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -70,7 +63,7 @@ public record ListenerTransaction(
     /** Runs the work in a transaction with the given propagation. Throws the listener's exception unchanged. */
     public boolean execute(
             PlatformTransactionManager defaultManager,
-            ConnectionSupply connections,
+            ListenerConnections connections,
             int propagation,
             Inbox.Handling handling,
             Work work)

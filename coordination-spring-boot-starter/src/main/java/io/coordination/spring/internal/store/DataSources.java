@@ -270,7 +270,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
             TableSet tables = tables(feature);
             Database database = new Database(
                     PoolBypass.ofStore(ownConnections.of(dataSource), tables.name()), DATABASE_TIMEOUT, tables);
-            initializer(dataSource).require(tables, () -> tables.require(tables.check(database), ""));
+            initializer(dataSource).require(tables, () -> tables.require(database, ""));
         }
     }
 
