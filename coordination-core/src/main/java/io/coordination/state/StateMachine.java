@@ -294,7 +294,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             return createRejectedResult(request, from.state());
         }
         TransitionResult<S> result =
-                new TransitionAttempt<>(this, settings, shared, request, from).run(chosen, key(), turn);
+                new TransitionAttempt<>(this, settings, shared, request, from, chosen, key()).run(turn);
         if (result.status() == TransitionStatus.COMMITTED) {
             current = new VersionedState<>(chosen.to(), result.version());
         }

@@ -26,71 +26,69 @@ final class TransitionAttempt<S, E> {
     private final @Nullable SharedState<S, E> shared;
     private final TransitionRequest<S, E> request;
     private final VersionedState<S> from;
+    private final Transition<S, E> transition;
+    private final DefaultTransitionContext<S, E> context;
+
+    /** COMMITTED or TIMED_OUT, whichever comes first. */
+    private final AtomicReference<@Nullable TransitionStatus> outcome = new AtomicReference<>();
 
     /** The rollbacks of the actions, most recent first. Created lazily. */
     private @Nullable Deque<Work<S, E>> rollbacks;
-
-    private @Nullable Transition<S, E> startedTransition;
 
     TransitionAttempt(
             AtomicStateManager<S, E> machine,
             MachineSettings settings,
             @Nullable SharedState<S, E> shared,
             TransitionRequest<S, E> request,
-            VersionedState<S> from) {
+            VersionedState<S> from,
+            Transition<S, E> transition,
+            String key) {
         this.machine = machine;
         this.settings = settings;
         this.shared = shared;
         this.request = request;
         this.from = from;
+        this.transition = transition;
+        this.context =
+                new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
     }
 
     /** Runs the transition. The caller updates its own state if the result is {@link TransitionStatus#COMMITTED}. */
-    TransitionResult<S> run(Transition<S, E> transition, String key, Turn turn) {
+    TransitionResult<S> run(Turn turn) {
         WriteOutcome beginOutcome =
                 shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.begin(transition);
         if (!beginOutcome.isWritten()) {
-            return result(beginOutcome.status(), transition, beginOutcome.cause(), List.of());
+            return result(beginOutcome.status(), beginOutcome.cause(), List.of());
         }
-        startedTransition = transition;
         request.isRepeatable = transition.isRepeatable();
-        // COMMITTED or TIMED_OUT, whichever comes first
-        AtomicReference<@Nullable TransitionStatus> outcome = new AtomicReference<>();
-        DefaultTransitionContext<S, E> context =
-                new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
         Runnable dropRequests = turn.mark();
-        Throwable failure = runActions(transition, context, outcome);
+        Throwable failure = runActions();
         if (failure == null && outcome.compareAndSet(null, TransitionStatus.COMMITTED)) {
-            WriteOutcome commitOutcome = shared == null ? WriteOutcome.WRITTEN : commit(shared, transition);
+            WriteOutcome commitOutcome = shared == null ? WriteOutcome.WRITTEN : commit(shared);
             if (commitOutcome.isWritten()) {
-                undoIfRolledBack(context);
+                undoIfRolledBack();
                 return result(
                         transition.isInternal() ? TransitionStatus.INTERNAL : TransitionStatus.COMMITTED,
-                        transition,
                         null,
                         List.of());
             }
             dropRequests.run();
             // Do not undo the actions if the change may have been written.
             boolean isUnknown = commitOutcome.status() == TransitionStatus.UNKNOWN;
-            return result(
-                    commitOutcome.status(), transition, commitOutcome.cause(), isUnknown ? List.of() : undo(context));
+            return result(commitOutcome.status(), commitOutcome.cause(), isUnknown ? List.of() : undo());
         }
         dropRequests.run();
-        List<Throwable> rollbackFailures = undo(context);
+        List<Throwable> rollbackFailures = undo();
         boolean hasTimedOut = outcome.get() == TransitionStatus.TIMED_OUT;
         if (failure instanceof InterruptedException && !hasTimedOut) {
             // The interrupt was meant for the caller.
             InterruptibleThread.interruptAgain();
         }
         return result(
-                hasTimedOut ? TransitionStatus.TIMED_OUT : TransitionStatus.ACTION_FAILED,
-                transition,
-                failure,
-                rollbackFailures);
+                hasTimedOut ? TransitionStatus.TIMED_OUT : TransitionStatus.ACTION_FAILED, failure, rollbackFailures);
     }
 
-    private WriteOutcome commit(SharedState<S, E> state, Transition<S, E> transition) {
+    private WriteOutcome commit(SharedState<S, E> state) {
         if (!transition.isInternal()) {
             return state.commit(transition);
         }
@@ -99,19 +97,13 @@ final class TransitionAttempt<S, E> {
     }
 
     private TransitionResult<S> result(
-            TransitionStatus status,
-            Transition<S, E> transition,
-            @Nullable Throwable cause,
-            List<Throwable> rollbackFailures) {
+            TransitionStatus status, @Nullable Throwable cause, List<Throwable> rollbackFailures) {
         long version = from.version() + (status == TransitionStatus.COMMITTED ? 1 : 0);
         return new TransitionResult<>(status, from.state(), transition.to(), version, cause, rollbackFailures);
     }
 
     /** Returns the exception thrown by an action, or null if all actions completed. */
-    private @Nullable Throwable runActions(
-            Transition<S, E> transition,
-            DefaultTransitionContext<S, E> context,
-            AtomicReference<@Nullable TransitionStatus> outcome) {
+    private @Nullable Throwable runActions() {
         if (transition.actions().isEmpty()) {
             return null;
         }
@@ -120,9 +112,7 @@ final class TransitionAttempt<S, E> {
         Scheduler.@Nullable Scheduled timeoutTask = transition.timeout() == null
                 ? null
                 : settings.scheduler()
-                        .at(
-                                settings.time().nanos() + transition.timeout().toNanos(),
-                                () -> onTimeout(transition, body, outcome));
+                        .at(settings.time().nanos() + transition.timeout().toNanos(), () -> onTimeout(body));
         try {
             for (Action<S, E> action : transition.actions()) {
                 action.work().run(context);
@@ -141,11 +131,10 @@ final class TransitionAttempt<S, E> {
         }
     }
 
-    private void onTimeout(
-            Transition<S, E> transition, RunningBody body, AtomicReference<@Nullable TransitionStatus> outcome) {
+    private void onTimeout(RunningBody body) {
         if (outcome.compareAndSet(null, TransitionStatus.TIMED_OUT)) {
             body.interrupt();
-            request.complete(result(TransitionStatus.TIMED_OUT, transition, null, List.of()));
+            request.complete(result(TransitionStatus.TIMED_OUT, null, List.of()));
         }
     }
 
@@ -156,11 +145,11 @@ final class TransitionAttempt<S, E> {
         rollbacks.push(rollback);
     }
 
-    private void undoIfRolledBack(DefaultTransitionContext<S, E> context) {
+    private void undoIfRolledBack() {
         if (rollbacks != null && shared != null && shared.isInTransaction()) {
             settings.transactions().join(committed -> {
                 if (!committed) {
-                    undoLater(context);
+                    undoLater();
                 }
             });
         }
@@ -170,22 +159,22 @@ final class TransitionAttempt<S, E> {
      * Undoes the actions, and returns the rollback failures. Inside a transaction, the rollback is deferred until the
      * transaction ends, because it would otherwise be rolled back itself.
      */
-    private List<Throwable> undo(DefaultTransitionContext<S, E> context) {
-        if (rollbacks != null && settings.transactions().join(committed -> undoLater(context)) != null) {
+    private List<Throwable> undo() {
+        if (rollbacks != null && settings.transactions().join(committed -> undoLater()) != null) {
             return List.of();
         }
         if (rollbacks != null && !settings.transactions().hasRoom()) {
-            undoLater(context);
+            undoLater();
             return List.of();
         }
-        return undoNow(context);
+        return undoNow();
     }
 
-    private void undoLater(DefaultTransitionContext<S, E> context) {
+    private void undoLater() {
         TransitionRecord<S> entry = Objects.requireNonNull(request.record);
         Consumer<Throwable> report =
                 failure -> settings.observers().tell(observer -> observer.notUndone(machine, entry, failure));
-        Runnable work = () -> undoNow(context).forEach(report);
+        Runnable work = () -> undoNow().forEach(report);
         if (settings.transactions().hasRoom()) {
             work.run();
         } else {
@@ -193,7 +182,7 @@ final class TransitionAttempt<S, E> {
         }
     }
 
-    private List<Throwable> undoNow(DefaultTransitionContext<S, E> context) {
+    private List<Throwable> undoNow() {
         List<Throwable> rollbackFailures = new ArrayList<>();
         Runnable restoreTransaction = settings.transactions().leaveEnded();
         // Interrupting the caller stops actions, but not their rollback.
@@ -211,7 +200,7 @@ final class TransitionAttempt<S, E> {
         } finally {
             currentThread.unshield();
             restoreTransaction.run();
-            if (shared != null && startedTransition != null && startedTransition.recovery() != null) {
+            if (shared != null && transition.recovery() != null) {
                 shared.clearPending();
             }
         }
