@@ -129,13 +129,10 @@ final class DurableCall implements JournaledInterceptor {
                 call.options().rollbackTimeout());
     }
 
-    /** Adds the headers with which a repeated call is compared. */
     private String toText(StoredValues values) {
         return call.operation().id() == null
                 ? values.toText()
-                : values.withFingerprint(fingerprint)
-                        .withTenant(arguments.caller().tenant())
-                        .withUser(arguments.user())
+                : values.withCall(fingerprint, arguments.caller().tenant(), arguments.user())
                         .toText();
     }
 
@@ -334,14 +331,13 @@ final class DurableCall implements JournaledInterceptor {
                 original.attempt(),
                 original.lease(),
                 intent().attemptId());
+        Owner owner = components.owner();
         RollbackWatchdog watchdog = new RollbackWatchdog(
                 components.context(),
-                components.owner(),
+                owner,
                 intent(),
-                (running, problem) -> components
-                        .owner()
-                        .reportHangingRollback(
-                                attempt().rootId(), components.owner().runningProgress(), problem));
+                (running, problem) ->
+                        owner.reportHangingRollback(attempt().rootId(), owner.runningProgress(), problem));
         try {
             attempt().locks.runWithLocks(() -> {
                 try (ContextPropagator.Scope scope = arguments.caller().enter()) {

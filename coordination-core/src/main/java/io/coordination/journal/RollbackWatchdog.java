@@ -5,7 +5,6 @@ import io.coordination.runtime.RunningBody;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Monitors the rollback running on the calling thread until closed. It reports a timeout and breaks a possible
@@ -30,7 +29,7 @@ final class RollbackWatchdog implements AutoCloseable {
     private final Owner owner;
     private final Intent step;
     private final Scheduler.Scheduled timeout;
-    private volatile Scheduler.@Nullable Scheduled deadlockCheck;
+    private volatile Scheduler.Scheduled deadlockCheck;
     private volatile boolean isClosed;
     private volatile long lastAttemptCount = -1;
 
@@ -73,9 +72,6 @@ final class RollbackWatchdog implements AutoCloseable {
         isClosed = true;
         runningBody.leave();
         timeout.cancel();
-        Scheduler.Scheduled scheduledCheck = deadlockCheck;
-        if (scheduledCheck != null) {
-            scheduledCheck.cancel();
-        }
+        deadlockCheck.cancel();
     }
 }

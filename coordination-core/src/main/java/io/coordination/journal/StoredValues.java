@@ -73,16 +73,12 @@ record StoredValues(String json, Headers headers) {
         return headers.getOrDefault(name, "");
     }
 
-    StoredValues withFingerprint(Fingerprint fingerprint) {
-        return with(FINGERPRINT, fingerprint.portable());
-    }
-
-    StoredValues withTenant(@Nullable String tenant) {
-        return tenant == null ? this : new StoredValues(json, headers.withOptional(Map.of(TENANT, tenant)));
-    }
-
-    StoredValues withUser(String user) {
-        return with(USER, user);
+    /** Adds the headers with which a repeated call is compared. */
+    StoredValues withCall(Fingerprint fingerprint, @Nullable String tenant, String user) {
+        StoredValues values = with(FINGERPRINT, fingerprint.portable());
+        // Unlike the other headers, the tenant is stored even if it is empty
+        Headers withTenant = tenant == null ? values.headers : values.headers.withOptional(Map.of(TENANT, tenant));
+        return new StoredValues(json, withTenant).with(USER, user);
     }
 
     static String userOf(StoredStep step) {
