@@ -18,7 +18,13 @@ final class AsyncGroupAcquisition {
     private volatile @Nullable CompletableFuture<Lease> pendingRequest;
     private volatile boolean isStopped;
 
-    private AsyncGroupAcquisition(
+    /**
+     * Creates an acquisition that has not started.
+     *
+     * @param heldLeases leases that are re-entered instead of acquired
+     * @param acquirer acquires one resource, like a manager's {@code acquireAsync}
+     */
+    AsyncGroupAcquisition(
             LockSet locks,
             Map<Resource, Lease> heldLeases,
             TimeSource time,
@@ -28,21 +34,10 @@ final class AsyncGroupAcquisition {
         this.group = new GroupAcquisition(locks, heldLeases.keySet(), time, this::stop);
     }
 
-    /**
-     * Starts the acquisition.
-     *
-     * @param heldLeases leases that are re-entered instead of acquired
-     * @param acquirer acquires one resource, like a manager's {@code acquireAsync}
-     */
-    static CompletableFuture<Lease> acquire(
-            LockSet locks,
-            Map<Resource, Lease> heldLeases,
-            TimeSource time,
-            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer) {
-        AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, heldLeases, time, acquirer);
-        acquisition.result.whenComplete((lease, failure) -> acquisition.stop());
-        acquisition.acquireRemaining();
-        return acquisition.result;
+    CompletableFuture<Lease> start() {
+        result.whenComplete((lease, failure) -> stop());
+        acquireRemaining();
+        return result;
     }
 
     /** Ends the wait. May be called from any thread. The leases are released once the pending request has ended. */

@@ -152,7 +152,7 @@ public interface DistributedLockManager extends AutoCloseable {
      *     re-entered unless their lease has been released
      */
     default CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
-        return AsyncGroupAcquisition.acquire(locks, held, new SystemTimeSource(), this::acquireAsync);
+        return new AsyncGroupAcquisition(locks, held, new SystemTimeSource(), this::acquireAsync).start();
     }
 
     /** Like {@link #call}, under the lease returned by {@link #acquireAll(LockSet)}. */

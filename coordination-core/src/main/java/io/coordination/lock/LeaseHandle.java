@@ -1,7 +1,6 @@
 package io.coordination.lock;
 
 import io.coordination.lock.internal.FenceableLease;
-import io.coordination.lock.internal.ThreadConfinement;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.internal.Delays;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * the same grant, and closing the last handle releases the lock. Changes run as steps of the resource's
  * {@link ResourceLock} state machine, under the lock of its {@link Stripe}.
  */
-final class LeaseHandle implements FenceableLease, ThreadConfinement {
+final class LeaseHandle implements FenceableLease {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 

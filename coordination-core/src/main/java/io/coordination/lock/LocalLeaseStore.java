@@ -4,7 +4,6 @@ import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +21,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     static final int INITIAL_SWEEP_THRESHOLD = 256;
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
+    private static final AcquireAnswer NO_FREE_PERMIT = new AcquireAnswer.NoFreePermit();
 
     private final TimeSource time;
     private final HybridClock tokenClock = new HybridClock();
@@ -57,17 +57,17 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         for (int steps = 0; steps < firstPermit.limit(); steps++) {
             Permit permit = firstPermit.plus(steps);
             LeaseRequest permitRequest = request.only(permit);
-            Optional<AcquireAnswer> answer = withRecord(
+            AcquireAnswer answer = withRecord(
                     permitRequest.resource(),
                     now,
                     record -> record.isAvailableTo(permitRequest.ticket(), now)
-                            ? Optional.of(record.acquire(permitRequest, now, tokenClock))
-                            : Optional.empty());
-            if (answer.orElse(null) instanceof AcquireAnswer.Granted granted) {
+                            ? record.acquire(permitRequest, now, tokenClock)
+                            : NO_FREE_PERMIT);
+            if (answer instanceof AcquireAnswer.Granted granted) {
                 return new AcquireAnswer.PermitGranted(permit, granted);
             }
         }
-        return new AcquireAnswer.NoFreePermit();
+        return NO_FREE_PERMIT;
     }
 
     private <T> T withRecord(Resource resource, Moment now, Function<LocalRecord, T> action) {

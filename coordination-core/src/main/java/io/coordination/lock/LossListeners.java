@@ -29,11 +29,10 @@ final class LossListeners {
                             + " loss listeners. Register one per lease, not one per use.");
                 }
                 listeners.add(listener);
+                return;
             }
         }
-        if (knownLoss != null) {
-            listener.accept(knownLoss);
-        }
+        listener.accept(knownLoss);
     }
 
     void remove(Consumer<? super LeaseLoss> listener) {

@@ -297,9 +297,8 @@ final class ResourceLock {
     // ---- internal transitions
 
     private void requestFromStore(Waiter first, Moment now) {
-        StoreRequest request = new StoreRequest(first);
-        storeRequest = request;
-        effects.add(new Effect.Acquire(request.startAttempt(resource, first.holder, now)));
+        storeRequest = new StoreRequest(first);
+        effects.add(new Effect.Acquire(storeRequest.startAttempt(resource, first.holder, now)));
     }
 
     private void attemptIfDue(Moment now) {

@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -235,11 +234,12 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
-        return AsyncGroupAcquisition.acquire(
-                locks.mapOptions(configured::resolve),
-                held,
-                time,
-                (resource, options) -> doAcquireAsync(resource, options, lease -> {}));
+        return new AsyncGroupAcquisition(
+                        locks.mapOptions(configured::resolve),
+                        held,
+                        time,
+                        (resource, options) -> doAcquireAsync(resource, options, lease -> {}))
+                .start();
     }
 
     @Override
@@ -364,8 +364,6 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Waiter enqueue(Resource resource, LockOptions requestedOptions) {
-        Objects.requireNonNull(resource, "resource");
-        Objects.requireNonNull(requestedOptions, "options");
         LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0
                 ? requestedOptions.withLease(maxLease)
                 : requestedOptions;

@@ -190,7 +190,6 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
      */
     @Nullable
     Lease reenter(Resource resource) {
-        Objects.requireNonNull(resource, "resource");
         FrameStack frames = stacks.get();
         Frame frame = frames.innermost == null ? null : frames.byResource.get(resource);
         while (frame != null && (frame.isClosed || frame.lease.isClosed())) {

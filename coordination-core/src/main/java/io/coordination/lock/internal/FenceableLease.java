@@ -48,6 +48,9 @@ public interface FenceableLease extends Lease {
 
     boolean isRetained();
 
+    /** Declares that only the acquiring thread will close this lease, which makes a deadlock through it certain. */
+    void confineToThread();
+
     enum Access {
         NOW,
         /** Once other work of the same saga or transaction has left the lease. */

@@ -6,7 +6,7 @@ import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.lock.internal.ThreadConfinement;
+import io.coordination.lock.internal.FenceableLease;
 import io.coordination.spring.method.NumberText;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
@@ -191,8 +191,8 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         Optional<Lease> lease = timeout.equals(LockOptions.LONGEST)
                 ? Optional.of(locks.get().acquire(owner.resource, options))
                 : locks.get().tryAcquire(owner.resource, options);
-        if (lease.orElse(null) instanceof ThreadConfinement confinement) {
-            confinement.confineToThread();
+        if (lease.orElse(null) instanceof FenceableLease handle) {
+            handle.confineToThread();
         }
         lease.ifPresent(acquired -> heldLeases.put(owner, new HeldLease(acquired, holdCount, false)));
         return lease.isPresent();

@@ -2,7 +2,7 @@ package io.coordination.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.lock.internal.ThreadConfinement;
+import io.coordination.lock.internal.FenceableLease;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -268,7 +268,7 @@ class DeadlockTests {
     private String acquireBothWithoutFrame(Resource first, CompletableFuture<Void> proceed, Resource second)
             throws InterruptedException {
         try (Lease lease = locks.acquire(first)) {
-            ((ThreadConfinement) lease).confineToThread();
+            ((FenceableLease) lease).confineToThread();
             proceed.join();
             return acquireAndRelease(second);
         }

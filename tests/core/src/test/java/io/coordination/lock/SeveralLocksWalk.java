@@ -169,12 +169,14 @@ final class SeveralLocksWalk {
             this.deadline = timeout.isZero() ? Long.MAX_VALUE : time.nanos() + timeout.toNanos();
             LockOptions options =
                     OPTIONS.withWaitAtMost(timeout).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
-            this.result = AsyncGroupAcquisition.acquire(
-                    LockSet.of(keys, options), Map.of(), time, (resource, resourceOptions) -> {
-                        CompletableFuture<Lease> response = instance.locks().acquireAsync(resource, resourceOptions);
-                        requests.add(new Request(resource, response));
-                        return response;
-                    });
+            this.result = new AsyncGroupAcquisition(
+                            LockSet.of(keys, options), Map.of(), time, (resource, resourceOptions) -> {
+                                CompletableFuture<Lease> response =
+                                        instance.locks().acquireAsync(resource, resourceOptions);
+                                requests.add(new Request(resource, response));
+                                return response;
+                            })
+                    .start();
         }
 
         List<Lease> leases() {
