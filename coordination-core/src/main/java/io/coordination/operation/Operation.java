@@ -36,7 +36,10 @@ public final class Operation<T extends @Nullable Object> {
     private static final int MAX_NAME_LENGTH = 256;
 
     private final String name;
+
+    /** Returns the result, or the stage that completes with it if the operation {@link #isAsync}. */
     final OperationBody<?> body;
+
     private final boolean isAsync;
     private final Settings settings;
 
@@ -271,16 +274,6 @@ public final class Operation<T extends @Nullable Object> {
     @Internal
     public boolean hasRollback() {
         return settings.interceptor == null ? settings.rollback != null : settings.interceptor.hasRollback();
-    }
-
-    /** Returns the result, or the stage that completes with it if the operation {@link #isAsync}. */
-    @Nullable
-    Object run(OperationContext context) throws Exception {
-        return body.run(context);
-    }
-
-    OperationBody<?> body() {
-        return body;
     }
 
     boolean hasNonBlockingCaller() {

@@ -2,7 +2,6 @@ package io.coordination.operation;
 
 import io.coordination.time.Alarm;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -166,16 +165,11 @@ final class OperationRegistry {
 
     /** Returns the operations that have not started, in execution order, with those that wait for dependencies last. */
     List<OperationTask> listUnstarted() {
-        List<OperationTask> tasks = new ArrayList<>(waitingCount + queuedCount);
-        for (OperationTask task : active.values()) {
-            if (task.isPending()) {
-                tasks.add(task);
-            }
-        }
-        tasks.sort(Comparator.<OperationTask, OperationTask.State>comparing(task -> task.state)
-                .reversed()
-                .thenComparing(rules::compare));
-        return tasks;
+        Comparator<OperationTask> byState = Comparator.comparing(task -> task.state);
+        return active.values().stream()
+                .filter(OperationTask::isPending)
+                .sorted(byState.reversed().thenComparing(rules::compare))
+                .toList();
     }
 
     int unstartedCount() {

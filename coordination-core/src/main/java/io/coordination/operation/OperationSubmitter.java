@@ -49,7 +49,7 @@ record OperationSubmitter(
         LockSet lock = operation.lock();
         // A recovery and a repeated rollback restore the context of the original call
         boolean isForEarlierCall =
-                operation.body() instanceof WorksForOperation || operation.body() instanceof RollbackRetry;
+                operation.body instanceof WorksForOperation || operation.body instanceof RollbackRetry;
         if (!isForEarlierCall && options.ignores(defaultOptions) && warnings.once(operation.name())) {
             log.warn(
                     "The operation {} starts from OperationOptions.defaults(), and so ignores its configured timeouts. Start from AtomicOperationExecutor.optionsFor, or change the options that withOptions passes in. This is logged once.",
@@ -80,7 +80,7 @@ record OperationSubmitter(
     private Surrounding captureContext(String id, Operation<?> operation) {
         try {
             return surroundings.of(
-                    operation.body() instanceof WorksForOperation<?> other ? other.operationId() : id, operation);
+                    operation.body instanceof WorksForOperation<?> other ? other.operationId() : id, operation);
         } catch (RuntimeException | Error failure) {
             log.error("Failed to capture the context for operation {}; it runs without one", LogText.of(id), failure);
             return Surrounding.NONE;

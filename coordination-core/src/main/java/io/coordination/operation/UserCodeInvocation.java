@@ -119,7 +119,7 @@ final class UserCodeInvocation {
                     : substituteResult.value();
         }
         hasStarted = true;
-        Object result = call.operation.run(call);
+        Object result = call.operation.body.run(call);
         if (result == null && call.operation.isAsync()) {
             throw new NullPointerException(
                     "The operation " + call + " returned null instead of a stage that signals its completion.");

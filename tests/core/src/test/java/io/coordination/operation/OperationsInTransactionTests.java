@@ -43,7 +43,7 @@ class OperationsInTransactionTests {
 
     private static <T> Operation<T> thenFail(Operation<T> operation) {
         return Operation.<T>of(operation.name(), context -> {
-                    Object unused = operation.run(context);
+                    Object unused = operation.body.run(context);
                     throw new IllegalStateException("card declined");
                 })
                 .withRollback(Objects.requireNonNull(operation.rollback()));
