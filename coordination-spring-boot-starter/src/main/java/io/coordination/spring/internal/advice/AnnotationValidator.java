@@ -14,8 +14,8 @@ import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.lock.DeclaredLock;
 import io.coordination.spring.internal.lock.PermitCountValidator;
 import io.coordination.spring.internal.message.ListenerMethods;
-import io.coordination.spring.internal.operation.DurableMethod;
 import io.coordination.spring.internal.operation.OperationGraph;
+import io.coordination.spring.internal.operation.OperationMethod;
 import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.InvalidAnnotationException;
@@ -171,14 +171,12 @@ public final class AnnotationValidator {
                 annotatedMethods.validateFencing(annotated, method, type, methodProblems);
                 annotatedMethods.findArgumentCheck();
                 defaultNames.check(annotated, method, bean, location, methodProblems);
-                DurableMethod durable = annotated.operation() == null
-                        ? null
-                        : annotated.operation().durable();
-                if (durable != null) {
-                    durable.bindToBean(beanName, methodProblems);
+                OperationMethod operation = annotated.operation();
+                if (operation != null && operation.durable() != null) {
+                    operation.durable().bindToBean(beanName, methodProblems);
                 }
-                if (annotated.operation() != null && methodProblems.isEmpty()) {
-                    new RollbackWarnings(beans, bean, location).check(annotated.operation());
+                if (operation != null && methodProblems.isEmpty()) {
+                    new RollbackWarnings(beans, bean, location).check(operation);
                 }
                 if (annotated.declaration() != null) {
                     operationGraph.add(location, annotated.declaration());

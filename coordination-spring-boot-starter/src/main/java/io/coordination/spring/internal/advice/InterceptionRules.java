@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.framework.Advised;
@@ -106,10 +107,8 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
 
     private static boolean isBusinessInterface(Class<?> type) {
         return type.getMethods().length > 0
-                && type != InitializingBean.class
-                && type != DisposableBean.class
-                && type != AutoCloseable.class
-                && type != Closeable.class
+                && !Set.of(InitializingBean.class, DisposableBean.class, AutoCloseable.class, Closeable.class)
+                        .contains(type)
                 && !Aware.class.isAssignableFrom(type);
     }
 }

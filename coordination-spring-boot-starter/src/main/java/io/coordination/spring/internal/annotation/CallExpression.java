@@ -112,9 +112,7 @@ public record CallExpression(
 
     private List<String> convertAll(@Nullable Object value) {
         if (value != null && value.getClass().isArray()) {
-            return Arrays.stream(ObjectUtils.toObjectArray(value))
-                    .map(this::convertElement)
-                    .toList();
+            return convertAll(Arrays.asList(ObjectUtils.toObjectArray(value)));
         }
         return value instanceof Collection<?> collection
                 ? collection.stream().map(this::convertElement).toList()

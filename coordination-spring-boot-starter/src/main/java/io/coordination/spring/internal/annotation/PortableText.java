@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /** Provides stable string forms for values whose {@code toString} differs between machines or between equal numbers. */
-final class PortableText {
+record PortableText(Function<Number, @Nullable String> numberFormatter) {
 
     private static final ClassValue<List<Field>> COMPONENTS = new ClassValue<>() {
         @Override
@@ -41,12 +41,6 @@ final class PortableText {
 
     private static final PortableText WITH_NUMBERS = new PortableText(NumberText::of);
     private static final PortableText WITHOUT_NUMBERS = new PortableText(number -> null);
-
-    private final Function<Number, @Nullable String> numberFormatter;
-
-    private PortableText(Function<Number, @Nullable String> numberFormatter) {
-        this.numberFormatter = numberFormatter;
-    }
 
     /**
      * Returns null if {@code toString} is already stable. Points in time are formatted in UTC, and numbers as defined

@@ -74,7 +74,7 @@ public final class PropertyPath {
         Method getter = getter(owner, name);
         if (getter != null) {
             reads.add(new ReflectiveRead(owner, getter));
-            type = resolveReturnType(getter, ownerType);
+            type = ResolvableType.forMethodReturnType(getter, ownerType.toClass());
             return null;
         }
         var field = ReflectionUtils.findField(owner, name);
@@ -120,14 +120,10 @@ public final class PropertyPath {
                 .toList();
         candidates.forEach(candidate -> reads.add(new ReflectiveRead(owner, candidate)));
         if (candidates.size() == 1) {
-            type = resolveReturnType(candidates.get(0), ownerType);
+            type = ResolvableType.forMethodReturnType(candidates.get(0), ownerType.toClass());
         }
         return candidates.isEmpty()
                 ? "calls the unknown method " + call.getName() + " of " + owner.getSimpleName()
                 : null;
-    }
-
-    private static ResolvableType resolveReturnType(Method method, ResolvableType ownerType) {
-        return ResolvableType.forMethodReturnType(method, ownerType.toClass());
     }
 }

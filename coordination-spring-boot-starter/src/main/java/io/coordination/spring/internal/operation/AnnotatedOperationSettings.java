@@ -6,6 +6,7 @@ import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,17 +18,11 @@ final class AnnotatedOperationSettings {
     private final AnnotationAttributes attributes;
     private UnaryOperator<OperationOptions> overrides = options -> options;
 
-    private AnnotatedOperationSettings(AnnotationAttributes attributes) {
+    AnnotatedOperationSettings(AnnotationAttributes attributes) {
         this.attributes = attributes;
     }
 
-    static UnaryOperator<OperationOptions> read(AtomicOperation annotation, AnnotationAttributes attributes) {
-        AnnotatedOperationSettings settings = new AnnotatedOperationSettings(attributes);
-        settings.read(annotation);
-        return settings.overrides;
-    }
-
-    private void read(AtomicOperation annotation) {
+    UnaryOperator<OperationOptions> read(AtomicOperation annotation) {
         readLimit("timeout", annotation.timeout(), OperationOptions::withTimeout);
         readLimit("queueTimeout", annotation.queueTimeout(), OperationOptions::withQueueTimeout);
         readLimit("deadline", annotation.deadline(), OperationOptions::withDeadline);
@@ -40,6 +35,7 @@ final class AnnotatedOperationSettings {
         readChoice("interrupt", annotation.interrupt(), OperationOptions::withInterrupt);
         readChoice("onAbandoned", annotation.onAbandoned(), OperationOptions::withOnAbandoned);
         readChoice("whenDuplicate", annotation.whenDuplicate(), OperationOptions::withWhenDuplicate);
+        return overrides;
     }
 
     private <T> void readChoice(
@@ -59,20 +55,17 @@ final class AnnotatedOperationSettings {
 
     private void readDuration(
             String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
-        OperationOptions defaults = OperationOptions.defaults();
-        addOverride(
-                attributes.readDuration(
-                        attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
-                change);
+        addOverride(attributes.readDuration(attribute, text, checkFor(change)), change);
     }
 
     private void readNumber(
             String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
-        OperationOptions defaults = OperationOptions.defaults();
-        addOverride(
-                attributes.readNumber(
-                        attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))),
-                change);
+        addOverride(attributes.readNumber(attribute, number, checkFor(change)), change);
+    }
+
+    /** Applies a value to the default options, which throw an exception if it is invalid. */
+    private static <T> Consumer<T> checkFor(BiFunction<OperationOptions, T, OperationOptions> change) {
+        return value -> Objects.requireNonNull(change.apply(OperationOptions.defaults(), value));
     }
 
     private <T> void addOverride(@Nullable T value, BiFunction<OperationOptions, T, OperationOptions> change) {

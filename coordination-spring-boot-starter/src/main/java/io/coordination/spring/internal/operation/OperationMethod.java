@@ -176,7 +176,7 @@ public record OperationMethod(
         RollbackMethod rollback = annotation.rollback().isEmpty()
                 ? null
                 : new RollbackMethod.Finder(annotation.rollback(), method, attributes.targetClass()).find(problems);
-        UnaryOperator<OperationOptions> settings = AnnotatedOperationSettings.read(annotation, attributes);
+        UnaryOperator<OperationOptions> settings = new AnnotatedOperationSettings(attributes).read(annotation);
         ReturnType result = ReturnType.of(method, attributes.targetClass());
         if (result == ReturnType.FLUX) {
             validateFluxOptions(settings.apply(OperationOptions.defaults()), problems);
