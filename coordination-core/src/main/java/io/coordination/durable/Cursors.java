@@ -51,7 +51,8 @@ public interface Cursors {
     void advance(ListenerName listener, String node, long position);
 
     /**
-     * Like {@link #advance} for several listeners of one topic, but moves only the cursors that lie in the gap. A store should move none if the gap's last message is no longer at its position. This default does not check that.
+     * Like {@link #advance} for several listeners of one topic, but moves only the cursors that lie in the gap. A store
+     * should move none if the gap's last message is no longer at its position. This default does not check that.
      */
     default void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
         nodeByListener.forEach((listener, node) -> change(

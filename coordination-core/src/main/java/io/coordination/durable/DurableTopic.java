@@ -206,7 +206,7 @@ final class DurableTopic {
         scanner.request(behind, behind);
     }
 
-    /** Advances the start position of the log past the handled messages. Returns the position up to which there are some. */
+    /** Moves the start of the log past the handled messages. Returns it, or 0 if there is nothing to delete. */
     private long advanceStart(TopicProgress snapshot, long instanceTimeout) {
         boolean hasMessagesWithoutListener = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
         long expiredUpTo = hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;

@@ -23,7 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener that receives every message on every instance. It gets pages of the log from the scanner, and handles one message at a time. The order of the log is causal, because a message gets its position before any listener receives it.
+ * A listener that receives every message on every instance. It gets pages of the log from the scanner, and handles one
+ * message at a time. The order of the log is causal, because a message gets its position before any listener receives
+ * it.
  */
 final class InstanceListener<T> implements LogListener {
 

@@ -119,7 +119,7 @@ final class ListenerInvoker<T> {
         }
     }
 
-    /** Whether this listener has had messages, and all were meant for it. Then it is faster to wake it without asking. */
+    /** Whether this listener has had messages, and all were meant for it. Then it need not wait for the scanner. */
     boolean hasWantedAll() {
         return hasWanted && !hasSkipped;
     }

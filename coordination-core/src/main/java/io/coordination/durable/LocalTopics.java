@@ -160,7 +160,7 @@ final class LocalTopics {
                         .anyMatch(candidate -> candidate.invoker().name.equals(new ListenerName(topic, listener)));
     }
 
-    /** Like {@link #queryProgress}, but the listeners of this instance first pass the messages that they do not want. */
+    /** Like {@link #queryProgress}, after this instance's listeners have passed their unwanted messages. */
     List<TopicProgress> queryBacklogs() {
         topicsByName.values().forEach(topic -> topic.scanner.save(topic.listeners));
         return queryProgress();

@@ -28,7 +28,9 @@ import org.slf4j.event.Level;
  * them.
  *
  * <p>If every lease in a cycle is bound to its thread by a {@link LeaseFrame}, the cycle is broken as soon as its last
- * thread blocks. Other cycles are searched once all their waits have lasted 1.5 s; these are called long waits. A lease without a frame may have been passed to another thread, unless it is {@linkplain FenceableLease#confineToThread confined}. So a cycle through it is only <em>suspected</em>, and is logged instead of broken.
+ * thread blocks. Other cycles are searched once all their waits have lasted 1.5 s; these are called long waits. A lease
+ * without a frame may have been passed to another thread, unless it is {@linkplain FenceableLease#confineToThread
+ * confined}. So a cycle through it is only <em>suspected</em>, and is logged instead of broken.
  *
  * <p>Thread-safe. A registered thread cannot proceed while another thread is searching. This class's lock must be
  * acquired before the lock of a stripe, never after it.

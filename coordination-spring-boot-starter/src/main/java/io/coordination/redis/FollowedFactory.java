@@ -60,7 +60,9 @@ final class FollowedFactory implements AutoCloseable {
         return route.copy() instanceof Lifecycle pool ? Optional.of(pool) : Optional.empty();
     }
 
-    /** Until this call, a stopped factory is not restarted, because the context may be paused rather than shutting down. */
+    /**
+     * Until this call, a stopped factory is not restarted, because the context may be paused rather than shutting down.
+     */
     void allowRestart() {
         isRestartAllowed = true;
     }

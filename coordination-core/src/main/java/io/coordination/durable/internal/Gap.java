@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The messages after one position of a log, up to another, that need no more work of a listener.
  *
- * @param lastKey the key of the message at {@code to}, which shows whether a failover has replaced it; null if the gap is
+ * @param lastKey the key of the message at {@code to}, which shows whether a failover has replaced it; null if the gap
+ *     is
  *     empty and that message was not read
  */
 public record Gap(long from, long to, @Nullable String lastKey) {

@@ -34,7 +34,7 @@ public final class TopicScanner {
         /** Takes a page that begins no later than the end of the gap, unless messages were deleted. May block. */
         void onPage(Gap end, List<LogEntry> page);
 
-        /** Returns the gap that the stored cursor may pass. Only a heartbeat notices if it does not. May block. */
+        /** Returns the gap that the stored cursor may pass. If saving it fails, a heartbeat notices. May block. */
         Optional<Gap> takeUnsaved();
     }
 
@@ -52,7 +52,7 @@ public final class TopicScanner {
                 "The reader of the topic \"" + topic + "\"", this::run, executor, context.time(), context.scheduler());
     }
 
-    /** Reads once for each listener, as soon as it needs a page, and then saves the cursors of the others. */
+    /** Requests a page for some listeners, which waits until they need one, and the saving of some cursors. */
     public void request(List<? extends Listener> read, List<? extends Listener> save) {
         toRead.addAll(read);
         toSave.addAll(save);

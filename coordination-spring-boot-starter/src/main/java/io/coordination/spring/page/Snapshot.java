@@ -54,7 +54,8 @@ record Snapshot(
     /**
      * Returns a copy with only the accepted locks and permits.
      *
-     * @param dashboardToken null if the dashboard's actions are disabled. It must then not expose the tokens of other instances.
+     * @param dashboardToken null if the dashboard's actions are disabled. It must then not expose the tokens of other
+     *     instances.
      */
     Snapshot forDashboard(Predicate<Resource> isAccepted, @Nullable String dashboardToken) {
         boolean hasActions = dashboardToken != null;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestBatcher<T, R extends @Nullable Object> {
 
-    /** A request that has waited for less than this outlives the failure of another's call, as the database may be back. */
+    /** A request that has waited for less does not fail with an earlier call, because the database may be back. */
     private static final long SHORT_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
     private record Request<T, R extends @Nullable Object>(T item, CompletableFuture<R> result, long queuedAt) {}

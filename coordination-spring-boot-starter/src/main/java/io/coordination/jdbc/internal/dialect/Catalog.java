@@ -36,7 +36,9 @@ public enum Catalog {
         return jdbc.query(query + " order by 1 limit 3", (row, index) -> row.getString(1), table);
     }
 
-    /** Returns a query whose count is zero while the table lacks the column. It must not wait for locks on the table. */
+    /**
+     * Returns a query whose count is zero while the table lacks the column. It must not wait for locks on the table.
+     */
     public String countColumns(String table, String column) {
         if (this == POSTGRESQL) {
             return "select count(*) from pg_attribute where attrelid = '%s'::regclass and attname = '%s'"

@@ -33,7 +33,8 @@ public record TableSet(Feature feature, String name) implements Database.Explain
     /**
      * Reads from each table. The database and its driver may log an error if one is missing.
      *
-     * @return what is missing and the remedy, or empty if the tables can be used. Only such an answer may select a weaker mode
+     * @return what is missing and the remedy, or empty if the tables can be used. Only such an answer may select a
+     *     weaker mode
      * @throws DataAccessException if the database does not respond, or reports an unknown error
      */
     public Optional<String> findProblem(Database database) {
