@@ -56,7 +56,7 @@ final class DurableTopic {
     private volatile boolean isRegistered;
 
     /** Tells {@link #deleteTask} the position up to which it may delete. */
-    private final AtomicReference<LongSupplier> deleteUpTo = new AtomicReference<>(() -> 0);
+    private volatile LongSupplier deleteUpTo = () -> 0;
 
     /** Accessed only by {@link #sequenceTask}. */
     private long nextAssignmentAt = Long.MIN_VALUE;
@@ -124,9 +124,9 @@ final class DurableTopic {
     }
 
     private void deleteHandledMessages() {
-        long upTo = deleteUpTo.get().getAsLong();
+        long upTo = deleteUpTo.getAsLong();
         if (upTo > 0 && store.log().deleteHandled(name, upTo, PAGE_SIZE) == PAGE_SIZE) {
-            deleteUpTo.set(() -> upTo);
+            deleteUpTo = () -> upTo;
             deleteTask.requestAfter(Duration.ZERO);
         }
     }
@@ -176,7 +176,7 @@ final class DurableTopic {
         checkListeners(progress);
         if (progress.first() <= progress.start()
                 || !Retention.cleanUp(progress, instanceTimeout, Long.MAX_VALUE).equals(Changes.NONE)) {
-            deleteUpTo.set(() -> advanceStart(progress, instanceTimeout));
+            deleteUpTo = () -> advanceStart(progress, instanceTimeout);
             deleteTask.request();
         }
     }
