@@ -399,7 +399,9 @@ class CoordinationAutoConfigurationTests {
         CompletableFuture.runAsync(application, task -> new Thread(group, task).start())
                 .join();
 
-        await().untilAsserted(() -> assertThat(coordinationThreads(group)).isEmpty());
+        // While the cached context of another test is open, a thread ends only after 10 idle seconds
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(coordinationThreads(group)).isEmpty());
     }
 
     /**
