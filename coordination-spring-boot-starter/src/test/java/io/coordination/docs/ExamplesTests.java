@@ -150,6 +150,7 @@ class ExamplesTests {
         } else if (listener == null
                 && !method.isSynthetic()
                 && !method.isAnnotationPresent(Bean.class)
+                && Stream.of(method.getParameterTypes()).noneMatch(Class::isInterface)
                 && !List.of(method.getParameterTypes()).contains(RollbackContext.class)) {
             method.setAccessible(true);
             method.invoke(
