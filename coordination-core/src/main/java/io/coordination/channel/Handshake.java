@@ -49,7 +49,7 @@ final class Handshake {
     /** Refuses a connection that is authenticated by neither certificates nor a secret. */
     void requireAuthentication(boolean certificatePresented) throws LinkRefusedException {
         hasCertificate = certificatePresented;
-        if (secret == null && local.contacts() == null && !certificatePresented) {
+        if (secret == null && !usesDiscovery() && !certificatePresented) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it presented no certificate, and no secret is configured."
@@ -92,7 +92,7 @@ final class Handshake {
         // Refuse before checking the proof: none of this is secret, and the reason helps to fix the configuration
         readGreeting(dialerGreeting);
         verifyClock(dialerGreeting, null, now);
-        if (local.contacts() != null) {
+        if (usesDiscovery()) {
             acceptDiscovered(dialerGreeting);
         } else {
             rank = Route.directionRank(remoteProcess().nodeId(), node);
@@ -149,10 +149,6 @@ final class Handshake {
                         Objects.requireNonNull(acceptorGreeting));
     }
 
-    void verifyDialerProof(Frame.Proof proof) throws LinkRefusedException {
-        verifyProof(proof.proof(), Role.DIALER);
-    }
-
     ProcessId remoteProcess() {
         return Objects.requireNonNull(remoteProcess);
     }
@@ -207,7 +203,7 @@ final class Handshake {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
                     "it belongs to cluster \"" + cluster + "\", but " + node + " belongs to \"" + local.cluster()
-                            + (local.contacts() != null
+                            + (usesDiscovery()
                                     ? "\". The address now belongs to another application."
                                             + " If this persists, check coordination.peers.advertise."
                                     : "\". Give all instances the same coordination.peers.cluster, or change the members"
@@ -269,7 +265,7 @@ final class Handshake {
         return secret == null ? "" : secret.proof(role, hello, welcome);
     }
 
-    private void verifyProof(String proof, Role role) throws LinkRefusedException {
+    void verifyProof(String proof, Role role) throws LinkRefusedException {
         // Compare in constant time
         if (secret != null && !MessageDigest.isEqual(proof(role).getBytes(UTF_8), proof.getBytes(UTF_8))) {
             throw new LinkRefusedException(

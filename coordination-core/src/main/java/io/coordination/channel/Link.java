@@ -252,7 +252,7 @@ final class Link {
             outgoing.enqueueControl(handshake.respond(welcome, dialedNodeId, now));
             state = LinkState.PROVED;
         } else if (frame instanceof Frame.Proof proof) {
-            handshake.verifyDialerProof(proof);
+            handshake.verifyProof(proof.proof(), Role.DIALER);
             listener.admit(handshake.remoteProcess());
             outgoing.enqueueControl(new Frame.Accepted());
             onUp(now);

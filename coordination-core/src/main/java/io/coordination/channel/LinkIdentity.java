@@ -31,22 +31,12 @@ record LinkIdentity(
         @Nullable Route route,
         List<Destination> receivers) {
 
-    LinkIdentity withReceivers(List<Destination> value) {
+    /** Returns the identity for one link. */
+    LinkIdentity forLink(
+            @Nullable Function<ProcessId, @Nullable Contact> contacts,
+            @Nullable Route route,
+            List<Destination> receivers) {
         return new LinkIdentity(
-                self, cluster, group, secret, versions, maxClockDifference, nonces, contacts, route, value);
-    }
-
-    LinkIdentity withDiscovery(Function<ProcessId, @Nullable Contact> contactLookup, @Nullable Route dialedRoute) {
-        return new LinkIdentity(
-                self,
-                cluster,
-                group,
-                null,
-                versions,
-                maxClockDifference,
-                nonces,
-                contactLookup,
-                dialedRoute,
-                receivers);
+                self, cluster, group, secret, versions, maxClockDifference, nonces, contacts, route, receivers);
     }
 }

@@ -49,11 +49,8 @@ final class Membership {
             if (!node.equals(self)) {
                 Peer peer = new Peer(self, node);
                 peers.put(node, peer);
-                peer.setListedAddress(address);
                 // One link per pair: both ends agree on which of them dials
-                if (dialsAll || self.compareTo(node) < 0) {
-                    peer.addRoute(address);
-                }
+                peer.onListed(address, dialsAll || self.compareTo(node) < 0);
             }
         });
         this.listedCount = peers.size();

@@ -46,14 +46,14 @@ final class Peer {
         this.node = node;
     }
 
-    void setListedAddress(URI address) {
+    /** @param isDialed whether this instance dials the address */
+    void onListed(URI address, boolean isDialed) {
         listedAddress = address;
         isExpected = true;
-    }
-
-    void addRoute(URI address) {
-        routes.add(new Route(node, address, null, 0));
-        problem = "it has not been reached yet.";
+        if (isDialed) {
+            routes.add(new Route(node, address, null, 0));
+            problem = "it has not been reached yet.";
+        }
     }
 
     /**

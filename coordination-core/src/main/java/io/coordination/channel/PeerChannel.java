@@ -256,12 +256,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
      * @param route null if the remote end dials
      */
     private LinkRunner open(@Nullable Route route) {
-        LinkRunner link = new LinkRunner(
-                route == null ? "" : route.node,
-                opened -> new LinkEvents(opened, route),
-                (discovers() ? identity.withDiscovery(this::findContact, route) : identity)
-                        .withReceivers(List.copyOf(receivers.keySet())),
-                time);
+        List<Destination> destinations = List.copyOf(receivers.keySet());
+        LinkIdentity local = discovers()
+                ? identity.forLink(this::findContact, route, destinations)
+                : identity.forLink(null, null, destinations);
+        LinkRunner link =
+                new LinkRunner(route == null ? "" : route.node, opened -> new LinkEvents(opened, route), local, time);
         if (route != null) {
             route.isAwaitingHandshake = () -> !link.remoteAddress.isEmpty() && link.process == null;
         }

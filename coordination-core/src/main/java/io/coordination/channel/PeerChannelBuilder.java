@@ -93,7 +93,9 @@ public final class PeerChannelBuilder {
     }
 
     LinkIdentity identity() {
+        // With discovery, each contact has its own secret
+        Secret shared = onUnknownProcess == null ? secret : null;
         return new LinkIdentity(
-                self, cluster, group, secret, VERSIONS, maxClockDifference, new SecureNonces(), null, null, List.of());
+                self, cluster, group, shared, VERSIONS, maxClockDifference, new SecureNonces(), null, null, List.of());
     }
 }

@@ -32,27 +32,18 @@ final class SelfSignedCertificate {
 
     static X509Certificate of(KeyPair keyPair) throws GeneralSecurityException {
         byte[] algorithm = encodeDer(SEQUENCE, encodeDer(OBJECT_IDENTIFIER, ECDSA_WITH_SHA_256));
-        byte[] name = encodeDer(
+        byte[] commonName = encodeDer(
                 SEQUENCE,
-                encodeDer(
-                        SET,
-                        encodeDer(
-                                SEQUENCE,
-                                encodeDer(OBJECT_IDENTIFIER, COMMON_NAME),
-                                encodeDer(UTF8_STRING, asciiBytes("coordination")))));
+                encodeDer(OBJECT_IDENTIFIER, COMMON_NAME),
+                encodeDer(UTF8_STRING, asciiBytes("coordination")));
+        byte[] name = encodeDer(SEQUENCE, encodeDer(SET, commonName));
         byte[] validity = encodeDer(
                 SEQUENCE,
                 encodeDer(UTC_TIME, asciiBytes("700101000000Z")),
                 encodeDer(GENERALIZED_TIME, asciiBytes("99991231235959Z")));
         byte[] serialNumber = encodeDer(INTEGER, new byte[] {1});
-        byte[] content = encodeDer(
-                SEQUENCE,
-                serialNumber,
-                algorithm,
-                name,
-                validity,
-                name,
-                keyPair.getPublic().getEncoded());
+        byte[] publicKey = keyPair.getPublic().getEncoded();
+        byte[] content = encodeDer(SEQUENCE, serialNumber, algorithm, name, validity, name, publicKey);
 
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(keyPair.getPrivate());

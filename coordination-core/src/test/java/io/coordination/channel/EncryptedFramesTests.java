@@ -42,7 +42,7 @@ class EncryptedFramesTests {
         hello = dialer.hello(NOW);
         Frame.Welcome welcome = acceptor.respond(hello, NOW);
         Frame.Proof proof = dialer.respond(welcome, ACCEPTOR.nodeId(), NOW);
-        acceptor.verifyDialerProof(proof);
+        acceptor.verifyProof(proof.proof(), Role.DIALER);
         written.put("proof of the ACCEPTOR", Body.of(Base64.getDecoder().decode(welcome.proof())));
         written.put("proof of the DIALER", Body.of(Base64.getDecoder().decode(proof.proof())));
     }

@@ -26,7 +26,7 @@ class ReleasedReceiversTests {
     @Test
     void receiversAreWrittenAsReleased() throws LinkRefusedException {
         Handshake dialer = new Handshake(identity("box-a")
-                .withReceivers(List.of(new Destination("durable-topics"), new Destination("deadlocks"))));
+                .forLink(null, null, List.of(new Destination("durable-topics"), new Destination("deadlocks"))));
 
         assertThat(dialer.hello(NOW).greeting().fields()).containsExactlyInAnyOrderEntriesOf(RELEASED);
     }
