@@ -19,8 +19,6 @@ final class Ceiling {
     private @Nullable String failure;
 
     /**
-     * Creates a ceiling.
-     *
      * @param initial the value that was stored before the restart
      * @param headroom how far above the required value the ceiling is raised, in microseconds
      * @param writer stores a new ceiling; the outcome is reported through {@link #onRaised} or {@link #onRaiseFailed}

@@ -1,10 +1,10 @@
 package io.coordination.peer;
 
 import io.coordination.Internal;
+import io.coordination.runtime.internal.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The data that an instance keeps across restarts, in two small files: its last incarnation (a number that increases
@@ -41,7 +40,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     private final Path directory;
     private final String nodeId;
     private final Executor writer;
-    private final ReentrantLock writeLock = new ReentrantLock();
+    private final Mutex writeLock = new Mutex();
     private volatile long stored;
 
     // Guarded by the write lock
@@ -74,15 +73,12 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
      * {@code wallMillis}. Blocks until the value is stored.
      */
     public long nextIncarnation(long wallMillis) {
-        writeLock.lock();
-        try {
+        return writeLock.call(() -> {
             long next = Math.max(wallMillis, read(INCARNATION_FILE) + 1);
             write(INCARNATION_FILE, next);
             incarnation = next;
             return next;
-        } finally {
-            writeLock.unlock();
-        }
+        });
     }
 
     @Override
@@ -97,13 +93,10 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
     /** Releases the directory until {@link #resume} or the next write, because a stopped context has no open file. */
     public void pause() {
-        writeLock.lock();
-        try {
+        writeLock.run(() -> {
             close();
             isPaused = true;
-        } finally {
-            writeLock.unlock();
-        }
+        });
     }
 
     /**
@@ -112,16 +105,13 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
      * @throws DataDirectoryException if another process is using the directory, or has used it since the pause
      */
     public void resume() {
-        writeLock.lock();
-        try {
+        writeLock.run(() -> {
             if (isPaused) {
                 lockFile = lock();
                 requireUnchanged();
                 isPaused = false;
             }
-        } finally {
-            writeLock.unlock();
-        }
+        });
     }
 
     /** This voter knows nothing of the grants of another process, so it must not vote from memory. */
@@ -154,16 +144,13 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     }
 
     private void store(long ceiling) {
-        writeLock.lock();
-        try {
+        writeLock.run(() -> {
             resume();
             if (ceiling > stored) {
                 write(CEILING_FILE, ceiling);
                 stored = ceiling;
             }
-        } finally {
-            writeLock.unlock();
-        }
+        });
     }
 
     private FileChannel lock() {
@@ -175,8 +162,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             throw unusableException("it cannot be written: " + failure, failure);
         }
         try {
-            FileLock fileLock = file.tryLock();
-            if (fileLock != null) {
+            if (file.tryLock() != null) {
                 return file;
             }
             file.close();

@@ -47,22 +47,12 @@ final class MessageReader extends WireReader {
         return "A lease message from " + from;
     }
 
-    /**
-     * Reads a message.
-     *
-     * @param kind one of {@link PeerWire#KINDS}
-     */
+    /** @param kind one of {@link PeerWire#KINDS} */
     PeerMessage readMessage(Class<? extends PeerMessage> kind) throws MalformedMessageException {
         if (kind == Ask.class) {
             return readAsk();
         } else if (kind == Free.class) {
-            return new Free(
-                    readResource(),
-                    readMoment(),
-                    choice(1) == 0
-                            ? null
-                            : createProcessId(text(ProcessId.LONGEST_NODE_ID), 0)
-                                    .nodeId());
+            return new Free(readResource(), readMoment(), choice(1) == 0 ? null : readNodeId());
         } else if (kind == Read.class) {
             return new Read(number(Long.MAX_VALUE));
         } else if (kind == State.class) {
@@ -168,6 +158,10 @@ final class MessageReader extends WireReader {
         return process;
     }
 
+    private String readNodeId() throws MalformedMessageException {
+        return createProcessId(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();
+    }
+
     private ProcessId createProcessId(String node, long incarnation) throws MalformedMessageException {
         try {
             return new ProcessId(node, incarnation);
@@ -180,7 +174,7 @@ final class MessageReader extends WireReader {
         int count = count(PeerGroup.MAX_VOTERS, MIN_INCARNATION_BYTES);
         SortedMap<String, Long> incarnations = new TreeMap<>();
         for (int i = 0; i < count; i++) {
-            String node = createProcessId(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();
+            String node = readNodeId();
             if (!incarnations.isEmpty() && incarnations.lastKey().compareTo(node) >= 0) {
                 throw malformed("the node ids are not sorted");
             }

@@ -17,6 +17,7 @@ import io.coordination.peer.PeerMessage.Standing;
 import io.coordination.peer.PeerMessage.State;
 import io.coordination.peer.PeerMessage.Wanted;
 import io.coordination.time.Moment;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -208,11 +209,7 @@ final class MessageWriter extends WireWriter {
         String truncated = reason.length() <= MAX_REASON_LENGTH
                 ? reason
                 : reason.substring(0, MAX_REASON_LENGTH - ELLIPSIS.length()) + ELLIPSIS;
-        StringBuilder result = new StringBuilder(truncated.length());
-        truncated
-                .codePoints()
-                .forEach(codePoint ->
-                        result.appendCodePoint(Character.getType(codePoint) == Character.SURROGATE ? '?' : codePoint));
-        return result.toString();
+        // Encoding replaces each unpaired surrogate with a question mark
+        return new String(truncated.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 }

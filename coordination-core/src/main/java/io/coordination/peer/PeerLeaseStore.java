@@ -238,19 +238,15 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         } catch (RuntimeException failure) {
             stored = CompletableFuture.failedFuture(failure);
         }
-        var unused = stored.whenComplete((done, failure) -> {
+        var unused = stored.whenComplete((done, failure) -> step(now -> {
             if (failure == null) {
-                step(now -> node.onCeilingRaised(bound, now));
-            } else {
-                step(now -> {
-                    if (node.onCeilingRaiseFailed(String.valueOf(failure.getMessage()), now)) {
-                        log.warn(
-                                "The token ceiling cannot be stored: this voter grants no token above"
-                                        + " the previous ceiling.",
-                                failure);
-                    }
-                });
+                node.onCeilingRaised(bound, now);
+            } else if (node.onCeilingRaiseFailed(String.valueOf(failure.getMessage()), now)) {
+                log.warn(
+                        "The token ceiling cannot be stored: this voter grants no token above"
+                                + " the previous ceiling.",
+                        failure);
             }
-        });
+        }));
     }
 }

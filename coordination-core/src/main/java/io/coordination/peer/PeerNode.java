@@ -247,9 +247,9 @@ final class PeerNode {
     }
 
     private void checkForSuccessor(Moment now) {
-        if (context.knownIncarnations().of(context.node()) > context.self().incarnation()) {
-            detectSuccessor(
-                    new ProcessId(context.node(), context.knownIncarnations().of(context.node())), now);
+        long newest = context.knownIncarnations().of(context.node());
+        if (newest > context.self().incarnation()) {
+            detectSuccessor(new ProcessId(context.node(), newest), now);
         }
     }
 

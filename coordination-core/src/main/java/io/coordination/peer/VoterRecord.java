@@ -71,13 +71,7 @@ final class VoterRecord {
             if (lease == null) {
                 // The holder restores its lease at a voter that missed the grant
                 queue.remove(existingEntry);
-                grant(
-                        from,
-                        request.ticket(),
-                        request.stamp(),
-                        request.base(),
-                        request.lease().toNanos(),
-                        now);
+                grantRequest(from, request, request.base(), now);
             }
             return;
         }
@@ -328,16 +322,14 @@ final class VoterRecord {
                 responder.send(from, new Stale(resource, request.stamp(), responder.standing(floor)));
             } else {
                 long base = shouldKeepTokenBase(current, request) ? current.base() : request.base();
-                grant(
-                        from,
-                        request.ticket(),
-                        request.stamp(),
-                        base,
-                        request.lease().toNanos(),
-                        now);
+                grantRequest(from, request, base, now);
                 notifyHeadIfStale();
             }
         }
+    }
+
+    private void grantRequest(ProcessId to, Ask request, long base, Moment now) {
+        grant(to, request.ticket(), request.stamp(), base, request.lease().toNanos(), now);
     }
 
     private void grant(ProcessId to, Ticket ticket, Moment stamp, long base, long leaseNanos, Moment now) {
@@ -348,15 +340,8 @@ final class VoterRecord {
     }
 
     private void enqueue(@Nullable QueueEntry existingEntry, ProcessId from, Ask request, Moment now) {
-        QueueEntry entry = new QueueEntry(
-                from,
-                request,
-                now.nanos()
-                        + 3
-                                * responder
-                                        .context
-                                        .times()
-                                        .keepAlive(request.lease().toNanos()));
+        long keepAlive = responder.context.times().keepAlive(request.lease().toNanos());
+        QueueEntry entry = new QueueEntry(from, request, now.nanos() + 3 * keepAlive);
         if (existingEntry != null) {
             queue.remove(existingEntry);
             entry.reservedOnce = existingEntry.reservedOnce && existingEntry.tokenBase == request.base();
