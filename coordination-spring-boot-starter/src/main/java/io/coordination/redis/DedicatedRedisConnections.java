@@ -43,7 +43,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private DedicatedRedisConnections(RedisConnectionFactory applicationFactory, boolean isImplicit) {
         this.isImplicit = isImplicit;
         this.factory = applicationFactory;
-        this.followed = new FollowedFactory(factory, original -> isImplicit ? null : JedisAccess.copy(original));
+        this.followed = new FollowedFactory(factory, !isImplicit);
         this.mainDriver = newDriver();
         this.renewalDriver = newDriver();
     }

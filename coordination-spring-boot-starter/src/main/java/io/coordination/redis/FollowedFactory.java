@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,7 @@ final class FollowedFactory implements AutoCloseable {
             @Nullable RedisConnectionFactory copy) {}
 
     private final RedisConnectionFactory factory;
-    private final Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier;
+    private final boolean usesOwnPool;
     private final Executor workers = Workers.onDemand("coordination-redis-connect");
     private final Mutex switchLock = new Mutex();
     private final Mutex startLock = new Mutex();
@@ -40,16 +39,15 @@ final class FollowedFactory implements AutoCloseable {
     private volatile boolean isRestartAllowed;
     private volatile boolean hasRestarted;
 
-    /** @param copier returns a factory with the same settings and a pool of its own, or null */
-    FollowedFactory(
-            RedisConnectionFactory factory, Function<RedisConnectionFactory, @Nullable RedisConnectionFactory> copier) {
+    /** @param usesOwnPool whether to copy a Jedis factory, so that the connections come from a separate pool */
+    FollowedFactory(RedisConnectionFactory factory, boolean usesOwnPool) {
         this.factory = factory;
-        this.copier = copier;
+        this.usesOwnPool = usesOwnPool;
         this.route = routeTo(origin());
     }
 
     private Route routeTo(FactoryOrigin origin) {
-        return new Route(origin, origin.address(), copier.apply(factory));
+        return new Route(origin, origin.address(), usesOwnPool ? JedisAccess.copy(factory) : null);
     }
 
     void onSwitch(Runnable listener) {

@@ -151,13 +151,11 @@ final class LeaseScripts implements LeaseBatches {
             if (!hasErrorCode(failure, "TRYAGAIN")) {
                 return answer;
             }
-            List<LeaseRequest> single = List.of(request);
-            List<Invocation> lookup = invocations(
-                    single, LeaseRequest::resource, own -> List.of(own.ticket().toString()));
-            return answers(
-                            single,
-                            lookup,
-                            run(connections.mainDriver(), FIND_HOLDER, lookup),
+            return runForEach(
+                            FIND_HOLDER,
+                            List.of(request),
+                            LeaseRequest::resource,
+                            own -> List.of(own.ticket().toString()),
                             AcquireScriptCodec::parseHolderReply)
                     .get(0);
         });
@@ -217,10 +215,10 @@ final class LeaseScripts implements LeaseBatches {
                         request.ticket().toString(),
                         request.holder().thread(),
                         AcquireScriptCodec.toMicros(request.lease())));
-        long tokenBase =
-                (Long) Futures.join(runBeforeDeadline(connections.mainDriver(), REACQUIRE, List.of(invocation), request)
-                                .get(0))
-                        .get(0);
+        List<?> reply =
+                Futures.join(runBeforeDeadline(connections.mainDriver(), REACQUIRE, List.of(invocation), request)
+                        .get(0));
+        long tokenBase = (Long) reply.get(0);
         return tokenBase == 0 ? null : new AcquireAnswer.Granted(tokenBase, request.sentAt(), false);
     }
 
@@ -249,14 +247,11 @@ final class LeaseScripts implements LeaseBatches {
     }
 
     private List<CompletableFuture<ReleaseAnswer>> releaseNow(List<LeaseRelease> releases) {
-        List<Invocation> invocations = invocations(
+        return runForEach(
+                RELEASE,
                 releases,
                 LeaseRelease::resource,
-                release -> List.of(release.ticket().toString()));
-        return answers(
-                releases,
-                invocations,
-                run(connections.mainDriver(), RELEASE, invocations),
+                release -> List.of(release.ticket().toString()),
                 (release, answer) -> RELEASED);
     }
 
@@ -278,12 +273,8 @@ final class LeaseScripts implements LeaseBatches {
     }
 
     private List<CompletableFuture<Boolean>> availabilityChecks(List<Resource> locks, String process) {
-        List<Invocation> invocations = invocations(locks, Function.identity(), resource -> List.of(process));
-        return answers(
-                locks,
-                invocations,
-                run(connections.mainDriver(), CHECK_FREE, invocations),
-                (resource, answer) -> answer.equals(1L));
+        return runForEach(
+                CHECK_FREE, locks, Function.identity(), lock -> List.of(process), (lock, answer) -> answer.equals(1L));
     }
 
     /**
@@ -301,6 +292,17 @@ final class LeaseScripts implements LeaseBatches {
         if (connections.isImplicit()) {
             connections.close();
         }
+    }
+
+    /** Runs a script that has no deadline, and returns the answer to each request. */
+    private <R, A> List<CompletableFuture<A>> runForEach(
+            Script script,
+            List<R> requests,
+            Function<R, Resource> resource,
+            Function<R, List<String>> arguments,
+            BiFunction<R, Object, A> replyParser) {
+        List<Invocation> invocations = invocations(requests, resource, arguments);
+        return answers(requests, invocations, run(connections.mainDriver(), script, invocations), replyParser);
     }
 
     /** Repeats each invocation that Redis refuses as late. */

@@ -93,6 +93,7 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
                         redis,
                         prefix + address,
                         text -> receiver.accept(text),
+                        isActive -> {},
                         failure -> log.info(
                                 "Messages cannot currently be sent through Redis; direct links are not"
                                         + " affected: {}",

@@ -32,31 +32,26 @@ final class RedisSubscription {
     private final DedicatedRedisConnections connections;
     private final String channel;
     private final Consumer<String> receiver;
+    private final Consumer<Boolean> statusListener;
     private final Consumer<String> failureListener;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile RedisDriver.@Nullable ChannelSubscription activeSubscription;
-    private Consumer<Boolean> statusListener = isActive -> {};
 
-    /** @param failureListener receives the first failure of each outage */
+    /**
+     * @param statusListener is told whether the subscription is active, until it is stopped
+     * @param failureListener receives the first failure of each outage
+     */
     RedisSubscription(
             DedicatedRedisConnections connections,
             String channel,
             Consumer<String> receiver,
+            Consumer<Boolean> statusListener,
             Consumer<String> failureListener) {
         this.connections = connections;
         this.channel = channel;
         this.receiver = receiver;
+        this.statusListener = statusListener;
         this.failureListener = failureListener;
-    }
-
-    /** Reports whether the subscription is active, until it is stopped. Must be called before the start. */
-    RedisSubscription onStatus(Consumer<Boolean> listener) {
-        statusListener = isActive -> {
-            if (stopped.getCount() > 0) {
-                listener.accept(isActive);
-            }
-        };
-        return this;
     }
 
     RedisSubscription start(String threadName) {
@@ -83,16 +78,14 @@ final class RedisSubscription {
                 try (RedisDriver.ChannelSubscription opened =
                         connections.mainDriver().listen(channel, this::receive)) {
                     activeSubscription = opened;
-                    statusListener.accept(true);
-                    firstAttempt.complete(null);
+                    onAttempt(true);
                     warning.reset();
                     while (!awaitStop() && origin.equals(connections.origin())) {
                         opened.ping();
                     }
                 }
             } catch (RuntimeException e) {
-                statusListener.accept(false);
-                firstAttempt.complete(null);
+                onAttempt(false);
                 if (activeSubscription != null) {
                     log.debug("Replacing the connection that is subscribed to {}", channel, e);
                     continue;
@@ -105,6 +98,13 @@ final class RedisSubscription {
                 }
             }
         }
+    }
+
+    private void onAttempt(boolean isActive) {
+        if (stopped.getCount() > 0) {
+            statusListener.accept(isActive);
+        }
+        firstAttempt.complete(null);
     }
 
     private boolean awaitStop() {

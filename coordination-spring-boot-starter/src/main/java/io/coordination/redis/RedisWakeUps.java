@@ -123,10 +123,10 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
                         redis,
                         channel,
                         wakeUps::received,
+                        wakeUps::setReceiving,
                         failure -> log.warn(
                                 "Wake-ups from Redis are currently unavailable." + " Waiters poll for their locks: {}",
                                 failure))
-                .onStatus(wakeUps::setReceiving)
                 .start("coordination-wake-ups");
     }
 
