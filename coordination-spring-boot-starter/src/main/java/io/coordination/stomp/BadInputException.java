@@ -10,11 +10,7 @@ final class BadInputException extends Exception {
     final Cause kind;
     final String reason;
 
-    /**
-     * Creates an exception.
-     *
-     * @param reason the reason, which may contain arbitrary text from the remote end
-     */
+    /** @param reason may contain arbitrary text from the remote end */
     BadInputException(Cause kind, String reason) {
         super(TextSanitizer.sanitizeReason(reason), null, false, false);
         this.kind = kind;

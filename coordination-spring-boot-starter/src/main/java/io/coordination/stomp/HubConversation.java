@@ -260,10 +260,9 @@ final class HubConversation implements Conversation {
             subscription.lastDataNumber.set(Long.parseLong(number));
         }
         long messageId = messageIdCounter.incrementAndGet();
+        String ack = number == null ? Acknowledgements.id(messageId, subscription.lastDataNumber.get()) : number;
         return List.of(message.with("subscription", subscription.id)
                 .with("message-id", messageId)
-                .with(
-                        "ack",
-                        number == null ? Acknowledgements.id(messageId, subscription.lastDataNumber.get()) : number));
+                .with("ack", ack));
     }
 }

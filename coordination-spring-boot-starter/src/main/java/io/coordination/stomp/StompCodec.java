@@ -22,11 +22,8 @@ final class StompCodec {
 
     static ByteBuffer write(StompFrame frame) {
         byte[] head = encodeHead(frame);
-        return write(
-                        head,
-                        frame.body(),
-                        ByteBuffer.allocate(head.length + frame.body().length() + 1))
-                .flip();
+        ByteBuffer target = ByteBuffer.allocate(head.length + frame.body().length() + 1);
+        return write(head, frame.body(), target).flip();
     }
 
     static ByteBuffer write(byte[] head, Body body, ByteBuffer target) {
@@ -71,11 +68,7 @@ final class StompCodec {
         target.append(text.substring(segmentStart));
     }
 
-    /**
-     * Parses a frame.
-     *
-     * @param head the command and header lines, including their line terminators
-     */
+    /** @param head the command and header lines, including their line terminators */
     static StompFrame read(String head, Body body) throws BadInputException {
         int lineEnd = head.indexOf('\n');
         StompCommand command = parseCommand(stripCarriageReturn(head.substring(0, lineEnd)));

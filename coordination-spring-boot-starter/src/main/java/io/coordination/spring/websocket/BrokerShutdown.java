@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -41,8 +42,7 @@ public final class BrokerShutdown {
         beans.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
                 .filter(SubProtocolWebSocketHandler::isRunning)
                 .forEach(SubProtocolWebSocketHandler::stop);
-        if (!Polling.awaitCondition(
-                newDeadline(), () -> findBusyExecutors(baseline).isEmpty())) {
+        if (!await(() -> findBusyExecutors(baseline).isEmpty())) {
             log.warn(
                     "The executors {} are still busy {} s after the browser sessions were closed."
                             + " Frames that their tasks send later may not reach other instances."
@@ -57,9 +57,7 @@ public final class BrokerShutdown {
      * control window.
      */
     public void flush(Channel channel) {
-        if (!Polling.awaitCondition(
-                newDeadline(),
-                () -> countUnfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
+        if (!await(() -> countUnfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
             log.warn(
                     "Frames for the browsers of other instances are still queued after {} s."
                             + " This instance is stopping anyway, so they may be lost."
@@ -87,7 +85,7 @@ public final class BrokerShutdown {
         return tasks;
     }
 
-    private static long newDeadline() {
-        return System.nanoTime() + TIMEOUT.toNanos();
+    private static boolean await(BooleanSupplier condition) {
+        return Polling.awaitCondition(System.nanoTime() + TIMEOUT.toNanos(), condition);
     }
 }

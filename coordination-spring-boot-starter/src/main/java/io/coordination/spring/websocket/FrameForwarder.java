@@ -98,23 +98,22 @@ final class FrameForwarder {
     }
 
     private void receivePart(ProcessId from, Body body) throws MalformedMessageException {
-        WireReader part = new WireReader(body) {};
+        WireReader part = new WireReader(body);
         long frameNumber = part.number(Long.MAX_VALUE);
         long length = part.number(BrokerFrame.MAX_LENGTH);
         byte[] bytes = part.bytes(PART_SIZE);
         if (frameNumber > 0) {
-            ByteArrayOutputStream buffer = partialFrames.compute(
-                            from,
-                            (sender, existing) -> existing != null && existing.frame == frameNumber
-                                    ? existing
-                                    : new PartialFrame(frameNumber, new ByteArrayOutputStream()))
-                    .bytes;
-            buffer.writeBytes(bytes);
-            if (buffer.size() < length) {
+            PartialFrame partial = partialFrames.get(from);
+            if (partial == null || partial.frame != frameNumber) {
+                partial = new PartialFrame(frameNumber, new ByteArrayOutputStream());
+                partialFrames.put(from, partial);
+            }
+            partial.bytes.writeBytes(bytes);
+            if (partial.bytes.size() < length) {
                 return;
             }
             partialFrames.remove(from);
-            bytes = buffer.toByteArray();
+            bytes = partial.bytes.toByteArray();
         }
         received.increment();
         Message<byte[]> frame = BrokerFrame.read(bytes);

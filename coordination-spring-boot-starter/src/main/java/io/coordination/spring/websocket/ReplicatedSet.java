@@ -176,7 +176,7 @@ final class ReplicatedSet {
         if (replica == null) {
             return;
         }
-        WireReader batch = new WireReader(body) {};
+        WireReader batch = new WireReader(body);
         long number = batch.signed();
         if (number == RESYNC_REQUEST) {
             resync(replica);

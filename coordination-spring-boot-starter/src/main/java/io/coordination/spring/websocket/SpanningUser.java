@@ -19,8 +19,6 @@ final class SpanningUser implements SimpUser {
     private final Map<String, SimpSession> sessions = new HashMap<>();
 
     /**
-     * Creates a snapshot.
-     *
      * @param local the local user, or null if the user has no session on this instance
      * @param facts the {@link ReplicatedSet} entries from other instances. Each contains a user name and a session id,
      *     optionally followed by the id and destination of a subscription
