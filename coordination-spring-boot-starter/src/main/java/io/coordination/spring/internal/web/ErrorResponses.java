@@ -7,6 +7,7 @@ import io.coordination.lock.LockDeadlockException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.OperationTimeoutException;
+import java.io.Serializable;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -14,27 +15,28 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponse;
 
-/** Subclasses of the exceptions that have a {@link Refusal}. They tell an exception handler what to answer. */
+/**
+ * Copies an exception that has a {@link Refusal} into a subclass that tells an exception handler what to answer.
+ * Serializable, because each copy refers to it.
+ */
 @SuppressWarnings("serial")
-final class ErrorResponses {
+record ErrorResponses(String message, @Nullable Throwable cause, ProblemDetail body) implements Serializable {
 
-    private ErrorResponses() {}
-
-    static ErrorResponse copy(Throwable failure, String message, @Nullable Throwable cause, ProblemDetail body) {
+    ErrorResponse copy(Throwable failure) {
         if (failure instanceof LockDeadlockException original) {
-            return new LockDeadlock(original, message, cause, body);
+            return new LockDeadlock(original);
         } else if (failure instanceof LockNotAcquiredException original) {
-            return new LockNotAcquired(original, message, cause, body);
+            return new LockNotAcquired(original);
         } else if (failure instanceof OperationRejectedException original) {
-            return new OperationRejected(original, message, cause, body);
+            return new OperationRejected(original);
         } else if (failure instanceof OperationTimeoutException original) {
-            return new OperationTimeout(original, message, cause, body);
+            return new OperationTimeout(original);
         } else if (failure instanceof DurableOperationException original) {
-            return new DurableOperation(original, message, cause, body);
+            return new DurableOperation(original);
         } else if (failure instanceof MessageRefusedException original) {
-            return new MessageRefused(original, message, cause, body);
+            return new MessageRefused(original);
         }
-        return new StaleSnapshot(message, body);
+        return new StaleSnapshot();
     }
 
     private interface Response extends ErrorResponse {
@@ -55,12 +57,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class LockDeadlock extends LockDeadlockException implements Response {
-        private final ProblemDetail body;
-
-        LockDeadlock(LockDeadlockException original, String message, @Nullable Throwable cause, ProblemDetail body) {
+    private final class LockDeadlock extends LockDeadlockException implements Response {
+        LockDeadlock(LockDeadlockException original) {
             super(original, message, cause);
-            this.body = body;
         }
 
         @Override
@@ -69,13 +68,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class LockNotAcquired extends LockNotAcquiredException implements Response {
-        private final ProblemDetail body;
-
-        LockNotAcquired(
-                LockNotAcquiredException original, String message, @Nullable Throwable cause, ProblemDetail body) {
+    private final class LockNotAcquired extends LockNotAcquiredException implements Response {
+        LockNotAcquired(LockNotAcquiredException original) {
             super(original, message, cause);
-            this.body = body;
         }
 
         @Override
@@ -84,13 +79,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class OperationRejected extends OperationRejectedException implements Response {
-        private final ProblemDetail body;
-
-        OperationRejected(
-                OperationRejectedException original, String message, @Nullable Throwable cause, ProblemDetail body) {
+    private final class OperationRejected extends OperationRejectedException implements Response {
+        OperationRejected(OperationRejectedException original) {
             super(original, message, cause);
-            this.body = body;
         }
 
         @Override
@@ -99,13 +90,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class OperationTimeout extends OperationTimeoutException implements Response {
-        private final ProblemDetail body;
-
-        OperationTimeout(
-                OperationTimeoutException original, String message, @Nullable Throwable cause, ProblemDetail body) {
+    private final class OperationTimeout extends OperationTimeoutException implements Response {
+        OperationTimeout(OperationTimeoutException original) {
             super(original, message, cause);
-            this.body = body;
         }
 
         @Override
@@ -114,13 +101,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class DurableOperation extends DurableOperationException implements Response {
-        private final ProblemDetail body;
-
-        DurableOperation(
-                DurableOperationException original, String message, @Nullable Throwable cause, ProblemDetail body) {
+    private final class DurableOperation extends DurableOperationException implements Response {
+        DurableOperation(DurableOperationException original) {
             super(original, message, cause);
-            this.body = body;
         }
 
         @Override
@@ -129,13 +112,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class MessageRefused extends MessageRefusedException implements Response {
-        private final ProblemDetail body;
-
-        MessageRefused(
-                MessageRefusedException original, String message, @Nullable Throwable cause, ProblemDetail body) {
+    private final class MessageRefused extends MessageRefusedException implements Response {
+        MessageRefused(MessageRefusedException original) {
             super(original, message, cause);
-            this.body = body;
         }
 
         @Override
@@ -144,12 +123,9 @@ final class ErrorResponses {
         }
     }
 
-    private static final class StaleSnapshot extends StaleSnapshotException implements Response {
-        private final ProblemDetail body;
-
-        StaleSnapshot(String message, ProblemDetail body) {
+    private final class StaleSnapshot extends StaleSnapshotException implements Response {
+        StaleSnapshot() {
             super(message);
-            this.body = body;
         }
 
         @Override

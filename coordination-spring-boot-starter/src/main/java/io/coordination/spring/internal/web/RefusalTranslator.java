@@ -35,10 +35,10 @@ final class RefusalTranslator {
             return thrown;
         }
         ProblemDetail body = ProblemDetail.forStatusAndDetail(refusal.status, refusal.detail);
-        Throwable copy = (Throwable)
-                (isHandledByName(failure, controller)
-                        ? ErrorResponses.copy(failure, String.valueOf(failure.getMessage()), failure.getCause(), body)
-                        : ErrorResponses.copy(failure, refusal.detail, null, body));
+        ErrorResponses responses = isHandledByName(failure, controller)
+                ? new ErrorResponses(String.valueOf(failure.getMessage()), failure.getCause(), body)
+                : new ErrorResponses(refusal.detail, null, body);
+        Throwable copy = (Throwable) responses.copy(failure);
         copy.setStackTrace(failure.getStackTrace());
         copy.addSuppressed(failure);
         return copy;
