@@ -41,7 +41,6 @@ public final class DurableTables {
     static final String REDELIVERY_PREFIX = "again:";
 
     static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
-    public static final String CURSOR_COLUMNS = "id, scope_id, kind, topic, listener, node, log_position, seen_at";
 
     public static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration BULK_TIMEOUT = Duration.ofMinutes(10);
@@ -53,6 +52,9 @@ public final class DurableTables {
     public final String deadLetter;
     public final String timer;
     public final String scope;
+
+    /** The start of an insert of all columns of a cursor, up to its values. */
+    public final String insertCursor;
     /** The scope of the cursors that are about pauses. */
     final String pauseScope;
 
@@ -79,6 +81,7 @@ public final class DurableTables {
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
         timer = outbox.name() + "_timer";
+        insertCursor = "insert into " + cursor + " (id, scope_id, kind, topic, listener, node, log_position, seen_at) ";
         floors = new ScanFloors(cursor);
         scope = scopeOf(outbox, cluster);
         pauseScope = id("", "pauses");
@@ -186,10 +189,11 @@ public final class DurableTables {
                 DurableTables::mapLong);
     }
 
-    /**
-     * Runs statements while holding the lock on the head or start row of a topic. Creates both rows if they are
-     * missing.
-     */
+    /** Runs a durable transaction that locks the head or start row of a topic. Creates both rows if they are missing. */
+    <T> T runWithTopicLock(String topic, String id, Function<Statements, T> body) {
+        return runWithTopicLock(topic, id, locked -> inTransaction(Commit.DURABLE, locked), body);
+    }
+
     <T> T runWithTopicLock(
             String topic,
             String id,
@@ -213,15 +217,11 @@ public final class DurableTables {
     /** Two instances may create a topic concurrently. */
     private void createTopic(String topic) {
         inTransaction(Commit.DURABLE, statements -> {
-            if (statements
-                    .queryNow(
-                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)),
-                            DurableTables::mapLong)
-                    .isEmpty()) {
+            if (!statements.hasRow(new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)))) {
                 for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
                     statements.execute(new Sql(
-                            "insert into " + cursor + " (" + CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', '', 0, "
-                                    + statements.dialect.now() + ")" + statements.dialect.ignoreDuplicateClause(),
+                            insertCursor + "values (?, ?, ?, ?, '', '', 0, " + statements.dialect.now() + ")"
+                                    + statements.dialect.ignoreDuplicateClause(),
                             kind == Kind.HEAD ? topicId(topic) : startId(topic),
                             scope,
                             kind.name(),

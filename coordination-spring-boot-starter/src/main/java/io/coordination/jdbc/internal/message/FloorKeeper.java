@@ -100,9 +100,7 @@ final class FloorKeeper {
                         tables.scope)
                 .add(MessageDialect.Postgres.hasPassedWriteHorizon(passed.transaction()))
                 .add(" order by c.id");
-        return new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") ")
-                .add(floors)
-                .add(MessageDialect.Postgres.REPLACE_CURSOR);
+        return new Sql(tables.insertCursor).add(floors).add(MessageDialect.Postgres.REPLACE_CURSOR);
     }
 
     private static Sql min(String table, String column, String condition, Sql floor) {

@@ -59,23 +59,21 @@ final class ForeignMessages {
         if (isDurable && tables.runWithoutTransaction(statements -> readMark(statements, "", sender.toString())) >= 0) {
             return false;
         }
-        return tables.runWithTopicLock(
-                topic, tables.topicId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
-                    // An instance without the log may have taken over a message that is already in the log
-                    List<String> keys = statements.query(
-                            new Sql(
-                                    "select id from " + outbox.table.name()
-                                            + " where sender = ? and message_number = ?",
-                                    id.sender().toString(),
-                                    id.number()),
-                            DurableTables::mapString);
-                    if (readMark(statements, topic, id.sender().toString()) < id.number()
-                            && keys.stream().noneMatch(outbox.keys::isLogged)) {
-                        statements.execute(tables.appendSql(statements.dialect, tables.log, topic, entry));
-                        storeMark(statements, "SENDER", topic, id.sender().toString(), id.number());
-                    }
-                    return true;
-                });
+        return tables.runWithTopicLock(topic, tables.topicId(topic), statements -> {
+            // An instance without the log may have taken over a message that is already in the log
+            List<String> keys = statements.query(
+                    new Sql(
+                            "select id from " + outbox.table.name() + " where sender = ? and message_number = ?",
+                            id.sender().toString(),
+                            id.number()),
+                    DurableTables::mapString);
+            if (readMark(statements, topic, id.sender().toString()) < id.number()
+                    && keys.stream().noneMatch(outbox.keys::isLogged)) {
+                statements.execute(tables.appendSql(statements.dialect, tables.log, topic, entry));
+                storeMark(statements, "SENDER", topic, id.sender().toString(), id.number());
+            }
+            return true;
+        });
     }
 
     /**
@@ -164,8 +162,7 @@ final class ForeignMessages {
                                 number,
                                 id)
                         : new Sql(
-                                "insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS
-                                        + ") values (?, ?, ?, ?, '', ?, ?, " + now + ")",
+                                tables.insertCursor + "values (?, ?, ?, ?, '', ?, ?, " + now + ")",
                                 id,
                                 scope,
                                 kind,

@@ -11,7 +11,6 @@ import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
-import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -155,26 +154,24 @@ public final class JdbcCursors implements Cursors {
 
     @Override
     public Changes change(String topic, Function<TopicProgress, Changes> decision) {
-        return tables.runWithTopicLock(
-                topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
-                    List<CursorRow> rows = selectCursors(statements, List.of(topic)).stream()
-                            .filter(row -> row.cursor().topic().equals(topic))
-                            .toList();
-                    Set<String> existingIds =
-                            rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
-                    Changes changes = decision.apply(toProgress(topic, rows));
-                    // Use the same order in which other statements lock these rows
-                    changes.put().stream()
-                            .sorted(Comparator.comparing(tables::id))
-                            .forEach(cursor -> statements.execute(
-                                    existingIds.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
-                    if (!changes.delete().isEmpty()) {
-                        statements.execute(statements.dialect.deleteByIds(
-                                tables.cursor,
-                                changes.delete().stream().map(tables::id).toList()));
-                    }
-                    return changes;
-                });
+        return tables.runWithTopicLock(topic, tables.startId(topic), statements -> {
+            List<CursorRow> rows = selectCursors(statements, List.of(topic)).stream()
+                    .filter(row -> row.cursor().topic().equals(topic))
+                    .toList();
+            Set<String> existingIds =
+                    rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
+            Changes changes = decision.apply(toProgress(topic, rows));
+            // Use the same order in which other statements lock these rows
+            changes.put().stream()
+                    .sorted(Comparator.comparing(tables::id))
+                    .forEach(cursor -> statements.execute(
+                            existingIds.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
+            if (!changes.delete().isEmpty()) {
+                statements.execute(statements.dialect.deleteByIds(
+                        tables.cursor, changes.delete().stream().map(tables::id).toList()));
+            }
+            return changes;
+        });
     }
 
     private Sql update(Cursor cursor) {
@@ -189,8 +186,7 @@ public final class JdbcCursors implements Cursors {
 
     private Sql insert(Cursor cursor) {
         return new Sql(
-                "insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS
-                        + ") values (?, ?, ?, ?, ?, ?, ?, ?)",
+                tables.insertCursor + "values (?, ?, ?, ?, ?, ?, ?, ?)",
                 tables.id(cursor),
                 cursor.isAboutPauses() ? tables.pauseScope : tables.scope,
                 cursor.kind().name(),

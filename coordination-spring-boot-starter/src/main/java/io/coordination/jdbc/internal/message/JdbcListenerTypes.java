@@ -18,22 +18,19 @@ public record JdbcListenerTypes(DurableTables tables) implements ListenerTypes {
 
     @Override
     public void add(String topic, Map<String, Set<String>> typesByListener) {
-        tables.runWithTopicLock(
-                topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
-                    Map<String, Set<String>> stored = read(statements, topic);
-                    typesByListener.forEach((listener, types) -> types.stream()
-                            .filter(type ->
-                                    !stored.getOrDefault(listener, Set.of()).contains(type))
-                            .forEach(type -> statements.execute(new Sql(
-                                    "insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS
-                                            + ") values (?, ?, 'TYPE', ?, ?, ?, 0, " + statements.dialect.now() + ")",
-                                    idOf(topic, listener, type),
-                                    scopeOf(topic),
-                                    topic,
-                                    listener,
-                                    type))));
-                    return true;
-                });
+        tables.runWithTopicLock(topic, tables.startId(topic), statements -> {
+            Map<String, Set<String>> stored = read(statements, topic);
+            typesByListener.forEach((listener, types) -> types.stream()
+                    .filter(type -> !stored.getOrDefault(listener, Set.of()).contains(type))
+                    .forEach(type -> statements.execute(new Sql(
+                            tables.insertCursor + "values (?, ?, 'TYPE', ?, ?, ?, 0, " + statements.dialect.now() + ")",
+                            idOf(topic, listener, type),
+                            scopeOf(topic),
+                            topic,
+                            listener,
+                            type))));
+            return true;
+        });
     }
 
     private String idOf(String topic, String listener, String type) {

@@ -150,20 +150,16 @@ public final class JdbcTopicLog implements TopicLog {
     @Override
     public OptionalLong findFirstPositionSince(String topic, long time) {
         String topicId = tables.topicId(topic);
-        Function<Dialect, Sql> sql = dialect -> new Sql(
-                        "select log_position from " + tables.log
-                                + " where topic_id = ? and log_position > 0 and committed_at >= ?",
-                        topicId,
-                        time)
-                .add(tables.floors.fromPosition(dialect, "log_position", new Sql("?", topicId)))
-                .add(" order by topic_id, log_position" + dialect.limit(1));
-
-        return tables
-                .runWithoutTransaction(
-                        statements -> statements.query(sql.apply(statements.dialect), DurableTables::mapLong))
-                .stream()
-                .mapToLong(Long::longValue)
-                .findFirst();
+        List<Long> first = tables.runWithoutTransaction(statements -> statements.query(
+                new Sql(
+                                "select log_position from " + tables.log
+                                        + " where topic_id = ? and log_position > 0 and committed_at >= ?",
+                                topicId,
+                                time)
+                        .add(tables.floors.fromPosition(statements.dialect, "log_position", new Sql("?", topicId)))
+                        .add(" order by topic_id, log_position" + statements.dialect.limit(1)),
+                DurableTables::mapLong));
+        return first.stream().mapToLong(Long::longValue).findFirst();
     }
 
     @Override

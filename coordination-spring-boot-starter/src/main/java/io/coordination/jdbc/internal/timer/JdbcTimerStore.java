@@ -92,9 +92,7 @@ public final class JdbcTimerStore implements TimerStore {
         tables.inTransaction(Commit.DURABLE, statements -> {
             // An insert would wait for the instance that is firing
             if (!statements.hasRow(tables.timerMark.selectSql())) {
-                statements.insertIfAbsent(
-                        new Sql("insert into " + tables.cursor + " (" + DurableTables.CURSOR_COLUMNS + ") ")
-                                .add(tables.timerMark.valuesSql()));
+                statements.insertIfAbsent(new Sql(tables.insertCursor).add(tables.timerMark.valuesSql()));
             }
             return true;
         });
