@@ -53,11 +53,7 @@ final class KnownConnections {
         }
     }
 
-    /**
-     * A report and its time of receipt.
-     *
-     * @param receivedAt the time of receipt, in nanoseconds
-     */
+    /** @param receivedAt the time of receipt, in nanoseconds */
     record ReceivedReport(Report report, long receivedAt) {}
 
     KnownConnections(String self, Callbacks callbacks) {

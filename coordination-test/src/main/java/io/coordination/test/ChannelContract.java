@@ -350,10 +350,13 @@ public abstract class ChannelContract {
     private ContractNode startNode(
             String id, long incarnation, TimeSource time, Consumer<PeerChannelBuilder> settings) {
         ProcessId process = new ProcessId(id, incarnation);
-        PeerChannelBuilder channelBuilder =
-                applyDefaults(new PeerChannelBuilder(process, network.transport(id), time, network.scheduler()));
-        settings.accept(channelBuilder);
-        ContractNode node = track(new ContractNode(process, channelBuilder.build()));
+        Map<String, URI> members = new TreeMap<>();
+        List.of("a", "b", "c").forEach(node -> members.put(node, network.address(node)));
+        PeerChannelBuilder builder = new PeerChannelBuilder(process, network.transport(id), time, network.scheduler());
+        settings.accept(
+                builder.members(members).cluster("contract").group("one").secret(SECRET));
+        ContractNode node = new ContractNode(process, builder.build());
+        channels.add(node.channel);
         node.channel.start();
         return node;
     }
@@ -363,17 +366,6 @@ public abstract class ChannelContract {
             Moment now = network.time().now();
             return new Moment(now.nanos(), now.micros() + offset.toNanos() / 1_000);
         };
-    }
-
-    private ContractNode track(ContractNode node) {
-        channels.add(node.channel);
-        return node;
-    }
-
-    private PeerChannelBuilder applyDefaults(PeerChannelBuilder builder) {
-        Map<String, URI> members = new TreeMap<>();
-        List.of("a", "b", "c").forEach(node -> members.put(node, network.address(node)));
-        return builder.members(members).cluster("contract").group("one").secret(SECRET);
     }
 
     private void awaitLinked(ContractNode node, ContractNode... others) {

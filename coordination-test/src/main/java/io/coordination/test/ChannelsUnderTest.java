@@ -12,18 +12,10 @@ import java.util.function.BooleanSupplier;
  */
 public interface ChannelsUnderTest extends AutoCloseable {
 
-    /**
-     * {@return the address at which an instance accepts connections, which never changes}
-     *
-     * @param node the node id
-     */
+    /** {@return the address at which an instance accepts connections, which never changes} */
     URI address(String node);
 
-    /**
-     * {@return a transport for one process of the given instance}
-     *
-     * @param node the node id
-     */
+    /** {@return a transport for one process of the given instance} */
     Transport transport(String node);
 
     /** {@return the clocks of all processes} */
@@ -40,11 +32,7 @@ public interface ChannelsUnderTest extends AutoCloseable {
      */
     void await(String description, BooleanSupplier condition);
 
-    /**
-     * Breaks the connections of an instance, as a router restart would.
-     *
-     * @param node the node id
-     */
+    /** Breaks the connections of an instance, as a router restart would. */
     void breakPipes(String node);
 
     @Override

@@ -36,38 +36,22 @@ public final class FaultyStore implements LeaseStore {
     private volatile Fault onRenew = Fault.NONE;
     private volatile Fault onRelease = Fault.NONE;
 
-    /**
-     * Creates a store that delegates all calls until a fault is set.
-     *
-     * @param delegate the store to delegate to
-     */
+    /** Creates a store that delegates all calls until a fault is set. */
     public FaultyStore(LeaseStore delegate) {
         this.delegate = delegate;
     }
 
-    /**
-     * Sets the fault for subsequent acquisitions.
-     *
-     * @param fault the fault to inject
-     */
+    /** Sets the fault for subsequent acquisitions. */
     public void onAcquire(Fault fault) {
         onAcquire = fault;
     }
 
-    /**
-     * Sets the fault for subsequent renewals.
-     *
-     * @param fault the fault to inject
-     */
+    /** Sets the fault for subsequent renewals. */
     public void onRenew(Fault fault) {
         onRenew = fault;
     }
 
-    /**
-     * Sets the fault for subsequent releases.
-     *
-     * @param fault the fault to inject
-     */
+    /** Sets the fault for subsequent releases. */
     public void onRelease(Fault fault) {
         onRelease = fault;
     }

@@ -8,7 +8,6 @@ import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,29 +53,17 @@ public final class InMemoryNetwork {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /**
-     * {@return the address at which the given instance accepts connections}
-     *
-     * @param node the node id
-     */
+    /** {@return the address at which the given instance accepts connections} */
     public static URI address(String node) {
         return URI.create("memory://" + node);
     }
 
-    /**
-     * {@return a transport for a process of the given instance}
-     *
-     * @param node the node id
-     */
+    /** {@return a transport for a process of the given instance} */
     public Transport transport(String node) {
         return new InMemoryTransport(node);
     }
 
-    /**
-     * Breaks all connections of an instance.
-     *
-     * @param node the node id
-     */
+    /** Breaks all connections of an instance. */
     public void breakPipes(String node) {
         findPipes(pipe -> pipe.involves(node)).forEach(pipe -> pipe.end("the connection was reset."));
     }
@@ -92,13 +79,7 @@ public final class InMemoryNetwork {
     }
 
     private List<InMemoryPipe> findPipes(Predicate<InMemoryPipe> filter) {
-        List<InMemoryPipe> found = new ArrayList<>();
-        lock.run(() -> pipes.stream().filter(filter).forEach(found::add));
-        return found;
-    }
-
-    private void schedule(long at, Runnable action) {
-        scheduler.at(at, action);
+        return lock.call(() -> pipes.stream().filter(filter).toList());
     }
 
     private record Endpoint(String node, Transport.Acceptor acceptor) {}
@@ -119,12 +100,12 @@ public final class InMemoryNetwork {
         @Override
         public void dial(URI address, Pipe.Listener listener) {
             long arrival = time.now().nanos() + delay;
-            schedule(
+            scheduler.at(
                     arrival,
                     () -> lock.run(() -> {
                         Endpoint remote = endpoints.get(address);
                         if (remote == null || unpluggedNodes.contains(node) || unpluggedNodes.contains(remote.node)) {
-                            schedule(arrival, () -> listener.closed("nothing is listening at " + address + "."));
+                            scheduler.at(arrival, () -> listener.closed("nothing is listening at " + address + "."));
                             return;
                         }
                         InMemoryPipe dialer = new InMemoryPipe(node, remote.node, listener);
@@ -133,8 +114,8 @@ public final class InMemoryNetwork {
                         acceptor.remoteEnd = dialer;
                         pipes.add(dialer);
                         pipes.add(acceptor);
-                        schedule(arrival, () -> acceptor.listener.opened(acceptor));
-                        schedule(arrival + delay, () -> dialer.listener.opened(dialer));
+                        scheduler.at(arrival, () -> acceptor.listener.opened(acceptor));
+                        scheduler.at(arrival + delay, () -> dialer.listener.opened(dialer));
                     }));
         }
 
@@ -144,7 +125,7 @@ public final class InMemoryNetwork {
             // Close after the write in progress, which a link's closing frame may be waiting for
             findPipes(pipe -> pipe.localNode.equals(node))
                     .forEach(pipe -> lock.run(
-                            () -> schedule(Math.max(time.now().nanos(), pipe.transmissionEndsAt), pipe::close)));
+                            () -> scheduler.at(Math.max(time.now().nanos(), pipe.transmissionEndsAt), pipe::close)));
         }
     }
 
@@ -173,9 +154,9 @@ public final class InMemoryNetwork {
                 long now = time.now().nanos();
                 for (Frame frame : frames) {
                     transmissionEndsAt = Math.max(transmissionEndsAt, now) + transmissionNanos(size(frame));
-                    schedule(transmissionEndsAt + delay, () -> remoteEnd.deliver(frame));
+                    scheduler.at(transmissionEndsAt + delay, () -> remoteEnd.deliver(frame));
                 }
-                schedule(Math.max(now, transmissionEndsAt - transmissionNanos(SEND_BUFFER_BYTES)), written);
+                scheduler.at(Math.max(now, transmissionEndsAt - transmissionNanos(SEND_BUFFER_BYTES)), written);
             });
         }
 
@@ -208,9 +189,9 @@ public final class InMemoryNetwork {
                 ended = true;
                 pipes.remove(this);
                 long now = time.now().nanos();
-                schedule(now, () -> listener.closed(reason));
+                scheduler.at(now, () -> listener.closed(reason));
                 if (!unpluggedNodes.contains(localNode) && !unpluggedNodes.contains(remote)) {
-                    schedule(
+                    scheduler.at(
                             Math.max(now, transmissionEndsAt) + delay,
                             () -> remoteEnd.end("the other end closed the connection."));
                 }

@@ -300,13 +300,8 @@ public abstract class LeaseStoreContract {
             LeaseRequest request = request(seat, ticket(new ProcessId("p" + i, 1)), Duration.ofSeconds(60));
             CompletableFuture<AcquireAnswer> answer = new CompletableFuture<>();
             answers.add(answer);
-            CompletableFuture<Void> call = new CompletableFuture<>();
-            calls.add(call);
-            new Thread(() -> {
-                        fixture.store().acquire(request, answer::complete);
-                        call.complete(null);
-                    })
-                    .start();
+            calls.add(CompletableFuture.runAsync(
+                    () -> fixture.store().acquire(request, answer::complete), task -> new Thread(task).start()));
         }
         calls.forEach(CompletableFuture::join);
         // A store may delay a busy response while a request with an earlier ticket could still get the lock

@@ -10,6 +10,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LeaseState;
+import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockObserver;
@@ -56,8 +57,8 @@ public abstract class LockManagerContract {
     final void createManagers() {
         fixture = newStore();
         faultyStore = new FaultyStore(fixture.store());
-        local = createManager("here");
-        remote = createManager("there");
+        local = createManager("here", faultyStore);
+        remote = createManager("there", fixture.store());
     }
 
     @AfterEach
@@ -365,21 +366,26 @@ public abstract class LockManagerContract {
 
     // ---- Helpers
 
-    private DistributedLockManager createManager(String nodeId) {
-        LockManagerBuilder builder = new LockManagerBuilder()
-                .nodeId(nodeId)
-                .timeSource(fixture.time())
-                .scheduler(fixture.scheduler())
-                .executor(Runnable::run)
-                .store(nodeId.equals("here") ? faultyStore : fixture.store())
+    private DistributedLockManager createManager(String nodeId, LeaseStore store) {
+        return managerBuilder(fixture, nodeId, store)
                 .observer(new LockObserver() {
                     @Override
                     public void ended(EndedLease lease) {
                         endedLeases.add(lease);
                     }
-                });
+                })
+                .build();
+    }
+
+    static LockManagerBuilder managerBuilder(StoreUnderTest fixture, String nodeId, LeaseStore store) {
+        LockManagerBuilder builder = new LockManagerBuilder()
+                .nodeId(nodeId)
+                .timeSource(fixture.time())
+                .scheduler(fixture.scheduler())
+                .executor(Runnable::run)
+                .store(store);
         WakeUps wakeUps = fixture.wakeUps();
-        return (wakeUps == null ? builder : builder.wakeUps(wakeUps)).build();
+        return wakeUps == null ? builder : builder.wakeUps(wakeUps);
     }
 
     /** Waits a bounded time for a lease, advancing the time in small steps. */

@@ -6,12 +6,10 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LeaseStore;
-import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
-import io.coordination.lock.WakeUps;
 import io.coordination.test.FaultyStore.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,14 +157,7 @@ public abstract class PermitContract {
     }
 
     private DistributedLockManager createManager(String nodeId, LeaseStore store) {
-        LockManagerBuilder builder = new LockManagerBuilder()
-                .nodeId(nodeId)
-                .timeSource(fixture.time())
-                .scheduler(fixture.scheduler())
-                .executor(Runnable::run)
-                .store(store);
-        WakeUps wakeUps = fixture.wakeUps();
-        return (wakeUps == null ? builder : builder.wakeUps(wakeUps)).build();
+        return LockManagerContract.managerBuilder(fixture, nodeId, store).build();
     }
 
     private Lease acquire(DistributedLockManager instance, LockOptions options) {

@@ -29,11 +29,7 @@ public abstract class SharedStateStoreContract {
     private final String key = UUID.randomUUID().toString();
     private SharedStateStore store;
 
-    /**
-     * Returns the store, which need not be empty because each test uses its own keys.
-     *
-     * @return the store under test
-     */
+    /** Returns the store, which need not be empty because each test uses its own keys. */
     protected abstract SharedStateStore store();
 
     @BeforeEach
@@ -44,7 +40,7 @@ public abstract class SharedStateStoreContract {
     @Test
     void loadReturnsWrittenState() throws Exception {
         assertThat(store.load(MACHINE, key)).isNull();
-        StoredState first = state("PAID", 1, Long.MAX_VALUE, "one", null);
+        StoredState first = state("PAID", 1, Long.MAX_VALUE, "one");
 
         assertThat(store.replace(MACHINE, key, "", first)).isTrue();
 
@@ -54,32 +50,31 @@ public abstract class SharedStateStoreContract {
 
     @Test
     void replaceWithWrongStampIsRejected() throws Exception {
-        StoredState first = state("PAID", 1, 0, "one", null);
+        StoredState first = state("PAID", 1, 0, "one");
         assertThat(store.replace(MACHINE, key, "none", first)).isFalse();
         assertThat(store.replace(MACHINE, key, "", first)).isTrue();
-        assertThat(store.replace(MACHINE, key, "", state("EXPIRED", 1, 0, "two", null)))
+        assertThat(store.replace(MACHINE, key, "", state("EXPIRED", 1, 0, "two")))
                 .isFalse();
-        assertThat(store.replace(MACHINE, key, "two", state("EXPIRED", 2, 0, "three", null)))
+        assertThat(store.replace(MACHINE, key, "two", state("EXPIRED", 2, 0, "three")))
                 .isFalse();
         assertThat(store.load(MACHINE, key)).isEqualTo(first);
-        assertThat(store.replace(MACHINE, key, "one", state("ISSUED", 2, 0, "two", null)))
+        assertThat(store.replace(MACHINE, key, "one", state("ISSUED", 2, 0, "two")))
                 .isTrue();
     }
 
     @Test
     void smallerTokenIsRejectedAndZeroKeepsStoredToken() throws Exception {
         long token = 1_840_633_541_406_155_776L;
-        assertThat(store.replace(MACHINE, key, "", state("A", 1, token, "one", null)))
-                .isTrue();
-        assertThat(store.replace(MACHINE, key, "one", state("B", 2, token - 1, "two", null)))
+        assertThat(store.replace(MACHINE, key, "", state("A", 1, token, "one"))).isTrue();
+        assertThat(store.replace(MACHINE, key, "one", state("B", 2, token - 1, "two")))
                 .isFalse();
-        assertThat(store.replace(MACHINE, key, "one", state("B", 2, token, "two", null)))
+        assertThat(store.replace(MACHINE, key, "one", state("B", 2, token, "two")))
                 .isTrue();
-        assertThat(store.replace(MACHINE, key, "two", state("C", 3, 0, "three", null)))
+        assertThat(store.replace(MACHINE, key, "two", state("C", 3, 0, "three")))
                 .isTrue();
-        assertThat(store.replace(MACHINE, key, "three", state("D", 4, 99, "four", null)))
+        assertThat(store.replace(MACHINE, key, "three", state("D", 4, 99, "four")))
                 .isFalse();
-        assertThat(store.replace(MACHINE, key, "three", state("D", 4, token + 1, "four", null)))
+        assertThat(store.replace(MACHINE, key, "three", state("D", 4, token + 1, "four")))
                 .isTrue();
     }
 
@@ -95,7 +90,7 @@ public abstract class SharedStateStoreContract {
         while (!pending().left().isNegative()) {
             Thread.onSpinWait();
         }
-        assertThat(store.replace(MACHINE, key, "two", state("B", 1, 0, "three", null)))
+        assertThat(store.replace(MACHINE, key, "two", state("B", 1, 0, "three")))
                 .isTrue();
         assertThat(store.load(MACHINE, key)).extracting(StoredState::pending).isNull();
     }
@@ -107,15 +102,12 @@ public abstract class SharedStateStoreContract {
                         .getMethod("remove", String.class, String.class, String.class)
                         .isDefault())
                 .isFalse();
-        assertThat(store.replace(MACHINE, key, "", state("A", 1, 7, "one", null)))
-                .isTrue();
+        assertThat(store.replace(MACHINE, key, "", state("A", 1, 7, "one"))).isTrue();
         assertThat(store.remove(MACHINE, key, "other")).isFalse();
         assertThat(store.remove(MACHINE, key, "one")).isTrue();
         assertThat(store.load(MACHINE, key)).isNull();
-        assertThat(store.replace(MACHINE, key, "one", state("B", 2, 7, "two", null)))
-                .isFalse();
-        assertThat(store.replace(MACHINE, key, "", state("A", 1, 3, "new", null)))
-                .isTrue();
+        assertThat(store.replace(MACHINE, key, "one", state("B", 2, 7, "two"))).isFalse();
+        assertThat(store.replace(MACHINE, key, "", state("A", 1, 3, "new"))).isTrue();
         assertThat(store.remove(MACHINE, key, "one")).isFalse();
     }
 
@@ -169,8 +161,7 @@ public abstract class SharedStateStoreContract {
                 " blank ",
                 "CASE",
                 "case")) {
-            assertThat(store.replace(text, key, "", state(text, 1, 0, "one", null)))
-                    .isTrue();
+            assertThat(store.replace(text, key, "", state(text, 1, 0, "one"))).isTrue();
             assertThat(store.load(text, key)).extracting(StoredState::state).isEqualTo(text);
         }
     }
@@ -186,7 +177,7 @@ public abstract class SharedStateStoreContract {
                     MACHINE,
                     stateKey,
                     expected,
-                    state("A", version, 0, UUID.randomUUID().toString(), null))) {
+                    state("A", version, 0, UUID.randomUUID().toString()))) {
                 completedWrites.add(new Write(version, startedAt, System.nanoTime()));
                 done++;
             }
@@ -196,6 +187,10 @@ public abstract class SharedStateStoreContract {
     private Pending pending() throws Exception {
         StoredState stored = Objects.requireNonNull(store.load(MACHINE, key), "The state must be stored");
         return Objects.requireNonNull(stored.pending(), "The state must have a pending transition");
+    }
+
+    private static StoredState state(String state, long version, long token, String stamp) {
+        return state(state, version, token, stamp, null);
     }
 
     private static StoredState state(String state, long version, long token, String stamp, @Nullable Pending pending) {

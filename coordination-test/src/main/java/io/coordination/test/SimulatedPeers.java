@@ -51,11 +51,7 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
         time.advance(maxGrant.multipliedBy(2));
     }
 
-    /**
-     * Stops one voter, as if it had crashed.
-     *
-     * @param index the index of the voter
-     */
+    /** Stops one voter, as if it had crashed. */
     public void stopVoter(int index) {
         PeerLeaseStore stopped = peerStores.remove(VOTERS.get(index));
         if (stopped != null) {

@@ -42,8 +42,6 @@ public final class VirtualTime implements TimeSource, Scheduler {
     /**
      * Advances both clocks and runs the tasks that become due, each at its scheduled time. A task may also advance the
      * time.
-     *
-     * @param duration the time to advance by
      */
     public void advance(Duration duration) {
         long end = now().nanos() + duration.toNanos();
@@ -64,8 +62,6 @@ public final class VirtualTime implements TimeSource, Scheduler {
 
     /**
      * Simulates a suspended machine: the wall clock advances, but the monotonic clock stands still and no task runs.
-     *
-     * @param duration the duration of the suspension
      */
     public void suspend(Duration duration) {
         synchronized (tasks) {

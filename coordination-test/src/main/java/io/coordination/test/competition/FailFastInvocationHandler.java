@@ -14,15 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps tests from waiting: a caller that cannot get its lock is rejected immediately, instead of after the configured
  * wait.
  */
-final class FailFastInvocationHandler implements InvocationHandler {
-
-    private final DistributedLockManager locks;
-    private final CompetingLeaseStore leaseStore;
-
-    private FailFastInvocationHandler(DistributedLockManager locks, CompetingLeaseStore leaseStore) {
-        this.locks = locks;
-        this.leaseStore = leaseStore;
-    }
+record FailFastInvocationHandler(DistributedLockManager locks, CompetingLeaseStore leaseStore)
+        implements InvocationHandler {
 
     static DistributedLockManager decorate(DistributedLockManager locks, CompetingLeaseStore leaseStore) {
         return (DistributedLockManager) Proxy.newProxyInstance(

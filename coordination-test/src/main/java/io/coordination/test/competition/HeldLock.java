@@ -21,11 +21,7 @@ public final class HeldLock {
     @Nullable
     Executable beforeRelease;
 
-    /**
-     * Creates a held lock.
-     *
-     * @param failFast whether the application's requests fail immediately instead of waiting
-     */
+    /** @param failFast whether the application's requests fail immediately instead of waiting */
     HeldLock(Resource resource, Ticket ticket, FencingToken token, boolean failFast, CompetingLeaseStore leaseStore) {
         this.resource = resource;
         this.ticket = ticket;

@@ -35,11 +35,7 @@ public final class OtherInstance {
     private final Supplier<@Nullable InstanceCoordinator> coordinator;
     private final Set<String> groupsWithLeadership = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Creates the other instance.
-     *
-     * @param coordinator supplies the application's coordinator, or null if it is not known
-     */
+    /** @param coordinator supplies the application's coordinator, or null if it is not known */
     OtherInstance(
             CompetingLeaseStore leaseStore,
             LockRecorder recorder,
@@ -51,12 +47,7 @@ public final class OtherInstance {
 
     // ---- locks
 
-    /**
-     * Like {@link #holds(String, Object)}, for a lock without a key.
-     *
-     * @param name the lock name
-     * @return the held lock
-     */
+    /** Like {@link #holds(String, Object)}, for a lock without a key. */
     public HeldLock holds(String name) {
         return holds(name, "");
     }
@@ -81,31 +72,17 @@ public final class OtherInstance {
         leaseStore.holdPermits(Resource.of(name, key.toString()), count);
     }
 
-    /**
-     * Like {@link #releases(String, Object)}, for a lock without a key.
-     *
-     * @param name the lock name
-     */
+    /** Like {@link #releases(String, Object)}, for a lock without a key. */
     public void releases(String name) {
         releases(name, "");
     }
 
-    /**
-     * Releases a lock. Does nothing if the other instance no longer holds it.
-     *
-     * @param name the lock name
-     * @param key the lock key
-     */
+    /** Releases a lock. Does nothing if the other instance no longer holds it. */
     public void releases(String name, Object key) {
         leaseStore.releaseAll(Resource.of(name, key.toString()));
     }
 
-    /**
-     * Like {@link #takesAway(String, Object)}, for a lock without a key.
-     *
-     * @param name the lock name
-     * @return the held lock
-     */
+    /** Like {@link #takesAway(String, Object)}, for a lock without a key. */
     public HeldLock takesAway(String name) {
         return takesAway(name, "");
     }
@@ -200,7 +177,6 @@ public final class OtherInstance {
     /**
      * Like {@link #assertLocked(String, Object, Executable)}, for a lock without a key.
      *
-     * @param name the lock name
      * @param call the code to run; its exception is rethrown if the assertion holds
      */
     public void assertLocked(String name, Executable call) {
@@ -212,19 +188,13 @@ public final class OtherInstance {
      * that the call returns. To verify that a specific step runs under the lock, use {@link #assertLocked(String,
      * Object)}.
      *
-     * @param name the lock name
-     * @param key the lock key
      * @param call the code to run; its exception is rethrown if the assertion holds
      */
     public void assertLocked(String name, Object key, Executable call) {
         recorder.verify(Resource.of(name, key.toString()), call);
     }
 
-    /**
-     * Like {@link #assertLocked(String, Object)}, for a lock without a key.
-     *
-     * @param name the lock name
-     */
+    /** Like {@link #assertLocked(String, Object)}, for a lock without a key. */
     public void assertLocked(String name) {
         assertLocked(name, "");
     }
@@ -232,9 +202,6 @@ public final class OtherInstance {
     /**
      * Asserts that the application currently holds a lock. Call it from code that the method under test invokes, to
      * verify that the lock is held at that point.
-     *
-     * @param name the lock name
-     * @param key the lock key
      */
     public void assertLocked(String name, Object key) {
         Resource expected = Resource.of(name, key.toString());

@@ -1,8 +1,6 @@
 package io.coordination.test.network;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** One TCP proxy ({@link Wire}) for each ordered pair of instances. Thread-safe. */
@@ -41,22 +39,16 @@ public final class Wires implements AutoCloseable {
         return wire.port();
     }
 
-    /**
-     * Closes the links between two instances, and any new ones until {@link #heal} is called.
-     *
-     * @param first the name of one instance
-     * @param second the name of the other instance
-     */
+    /** Closes the links between two instances, and any new ones until {@link #heal} is called. */
     public void cut(String first, String second) {
-        wiresBetween(first, second).forEach(Wire::cut);
+        wires.forEach((route, wire) -> {
+            if (route.equals(new Route(first, second)) || route.equals(new Route(second, first))) {
+                wire.cut();
+            }
+        });
     }
 
-    /**
-     * Holds back all traffic from {@code from} to {@code to}. Traffic in the other direction still flows.
-     *
-     * @param from the name of the sending instance
-     * @param to the name of the receiving instance
-     */
+    /** Holds back all traffic from {@code from} to {@code to}. Traffic in the other direction still flows. */
     public void silence(String from, String to) {
         wires.forEach((route, wire) -> {
             if (route.equals(new Route(from, to))) {
@@ -67,11 +59,7 @@ public final class Wires implements AutoCloseable {
         });
     }
 
-    /**
-     * Holds back all traffic to and from an instance, like a black hole.
-     *
-     * @param node the name of the instance
-     */
+    /** Holds back all traffic to and from an instance, like a black hole. */
     public void silence(String node) {
         wires.forEach((route, wire) -> {
             if (route.from().equals(node) || route.to().equals(node)) {
@@ -88,15 +76,5 @@ public final class Wires implements AutoCloseable {
     @Override
     public void close() {
         wires.values().forEach(Wire::close);
-    }
-
-    private List<Wire> wiresBetween(String first, String second) {
-        List<Wire> matching = new ArrayList<>();
-        wires.forEach((route, wire) -> {
-            if (route.equals(new Route(first, second)) || route.equals(new Route(second, first))) {
-                matching.add(wire);
-            }
-        });
-        return matching;
     }
 }

@@ -13,23 +13,19 @@ final class FencedRegister {
     private @Nullable Lease lastWriter;
 
     /** Returns whether the write was accepted. */
+    @SuppressWarnings("ReferenceEquality") // leases are compared by identity
     boolean write(Lease lease) {
         long token = lease.token().value();
         if (token < highestToken) {
             return false;
         }
         Lease previous = lastWriter;
-        if (token == highestToken && previous != null && !isSame(previous, lease)) {
+        if (token == highestToken && previous != null && previous != lease) {
             throw new SimulationViolation("a fenced register accepted writes from two leases with the same token: "
                     + previous + " and " + lease);
         }
         highestToken = token;
         lastWriter = lease;
         return true;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // leases are compared by identity
-    private static boolean isSame(Lease first, Lease second) {
-        return first == second;
     }
 }

@@ -46,12 +46,7 @@ public final class PeerSimulation {
         this.checker = new HistoryChecker(eventQueue, traced);
         checker.occurredFaults.coldStartAllowed = settings.fresh();
         checker.log("%s", settings);
-        this.network = new SimulatedNetwork(
-                eventQueue,
-                random.split(),
-                settings.lossRate(),
-                settings.duplicationRate(),
-                NANOS_PER_MILLI * settings.delayMillis());
+        this.network = new SimulatedNetwork(eventQueue, random.split(), settings);
         this.nodes =
                 new SimulatedNodes(eventQueue, random.split(), settings, network, checker, this::scheduleNextRequest);
         this.faults = new SimulatedFaults(eventQueue, random.split(), settings, network, nodes, checker);

@@ -26,8 +26,6 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     private boolean dead;
 
     /**
-     * Creates a machine.
-     *
      * @param rate the nanoseconds that pass on its monotonic clock per nanosecond of simulation time
      * @param wallOffsetMicros the offset of its wall clock from simulation time; the wall clock does not drift
      */

@@ -12,33 +12,24 @@ final class SimulatedNetwork {
     private final EventQueue eventQueue;
     private final SplittableRandom random;
     private final Map<String, Link> links = new HashMap<>();
-    private final double lossRate;
-    private final double duplicationRate;
-    private final long typicalDelay;
+    private final SimulationSettings settings;
     private boolean healed;
     private long messageCount;
 
-    SimulatedNetwork(
-            EventQueue eventQueue,
-            SplittableRandom random,
-            double lossRate,
-            double duplicationRate,
-            long typicalDelay) {
+    SimulatedNetwork(EventQueue eventQueue, SplittableRandom random, SimulationSettings settings) {
         this.eventQueue = eventQueue;
         this.random = random;
-        this.lossRate = lossRate;
-        this.duplicationRate = duplicationRate;
-        this.typicalDelay = typicalDelay;
+        this.settings = settings;
     }
 
     void send(String from, String to, Runnable delivery) {
         messageCount++;
         Link link = link(from, to);
-        if (!healed && (link.cut || random.nextDouble() < lossRate)) {
+        if (!healed && (link.cut || random.nextDouble() < settings.lossRate())) {
             return;
         }
         eventQueue.schedule(delay(link), delivery);
-        if (!healed && random.nextDouble() < duplicationRate) {
+        if (!healed && random.nextDouble() < settings.duplicationRate()) {
             eventQueue.schedule(delay(link), delivery);
         }
     }
@@ -72,6 +63,7 @@ final class SimulatedNetwork {
         }
         // Mostly short, with a long tail, so that messages overtake each other.
         double tailFactor = random.nextInt(20) == 0 ? 20 : 1;
+        long typicalDelay = NANOS_PER_MILLI * settings.delayMillis();
         return (long) (typicalDelay * (0.5 + random.nextDouble()) * tailFactor * link.delayFactor);
     }
 

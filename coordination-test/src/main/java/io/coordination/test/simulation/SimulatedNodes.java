@@ -44,11 +44,7 @@ final class SimulatedNodes {
     private final Map<String, Long> incarnations = new HashMap<>();
     private final Map<String, SimulatedDisk> disks = new HashMap<>();
 
-    /**
-     * Creates the instances.
-     *
-     * @param onStart starts the workload of a new process
-     */
+    /** @param onStart starts the workload of a new process */
     SimulatedNodes(
             EventQueue eventQueue,
             SplittableRandom random,
@@ -83,11 +79,7 @@ final class SimulatedNodes {
         start(node, random.nextBoolean());
     }
 
-    /**
-     * Starts a process.
-     *
-     * @param usesCurrentVoters whether the process is configured with the current list of voters
-     */
+    /** @param usesCurrentVoters whether the process is configured with the current list of voters */
     void start(String node, boolean usesCurrentVoters) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
         List<String> voters = rollout.assignVoterList(node, usesCurrentVoters);
