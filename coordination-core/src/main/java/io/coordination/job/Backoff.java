@@ -3,6 +3,7 @@ package io.coordination.job;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.SplittableRandom;
 
 /**
  * The delay before an instance retries a job whose tick (scheduled execution time) is still due. The delay never
@@ -25,17 +26,20 @@ final class Backoff {
         return endsAt;
     }
 
-    /** Starts a pause that is twice as long as the previous one. */
+    /** Starts a pause that is about twice as long as the previous one. It varies, as a lock may be busy periodically. */
     void pause(Instant nextTick, ClockReading now) {
         pauseUntil(nextTick, now);
-        endsAt = Math.min(
-                endsAt,
-                now.nanos() + ExponentialBackoff.nanos(INITIAL_PAUSE_NANOS, Math.min(pauseCount++, 16), maxPauseNanos));
+        long limit = ExponentialBackoff.nanos(INITIAL_PAUSE_NANOS, Math.min(pauseCount++, 16), maxPauseNanos);
+        endsAt = Math.min(endsAt, now.nanos() + new SplittableRandom(now.nanos()).nextLong(limit / 2, limit));
     }
 
     void pauseUntil(Instant nextTick, ClockReading now) {
         Instant end = ClockReading.earlier(nextTick, now.time().plus(Schedule.MAX_INTERVAL));
         endsAt = now.nanos() + Duration.between(now.time(), end).toNanos();
+    }
+
+    void endPause() {
+        endsAt = 0;
     }
 
     void reset() {

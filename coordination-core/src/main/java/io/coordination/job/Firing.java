@@ -101,7 +101,8 @@ public final class Firing {
             return CompletableFuture.completedFuture(null);
         }
         isEnded = true;
-        String warning = worker.store().warning();
+        boolean isExclusive =
+                isClaimed && worker.store().warning() == null && result != JobCallResult.NotRun.PREVIOUS_PROVIDER_BUSY;
         worker.update(now -> {
             if (tick == null) {
                 job.decline(result, now);
@@ -110,7 +111,7 @@ public final class Firing {
             } else if (result instanceof JobCallResult.Aborted aborted) {
                 job.onRunFinished(Outcome.CRASHED, aborted.failure(), now);
             } else {
-                job.onLockNotAcquired(result, warning, now);
+                job.onLockNotAcquired(result, isExclusive, now);
             }
         });
         return worker.withLock(now -> worker.whenEndStored(job));

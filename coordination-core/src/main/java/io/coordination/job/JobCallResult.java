@@ -44,6 +44,8 @@ public sealed interface JobCallResult {
          * The call did not reach the point at which it claims its {@linkplain JobTick tick}, so its effects are
          * unknown. This instance waits for the next tick.
          */
-        NOT_REACHED
+        NOT_REACHED,
+        /** Only the lock of a wrapped ShedLock provider is busy. Its holder may be running the same tick. */
+        PREVIOUS_PROVIDER_BUSY
     }
 }

@@ -51,7 +51,8 @@ final class JobFormat {
                 state.failures(),
                 state.wasSkipped(),
                 state.heldUntil(),
-                state.staleLockUntil()));
+                // Only earlier releases use the last field
+                Instant.EPOCH));
         new TreeMap<>(state.cursors()).forEach((schedule, time) -> text.append(line("cursor", schedule, time)));
         return text + line("running", state.running()) + line("crashed", state.crashed()) + format(state.notes());
     }
@@ -108,7 +109,6 @@ final class JobFormat {
                 Integer.parseInt(job[3]),
                 Boolean.parseBoolean(job[4]),
                 parseTime(job[5]),
-                parseTime(job[6]),
                 new JobNotes(
                         pause,
                         findFirstLine(lines, "duration")

@@ -12,6 +12,6 @@ public class JobNotStartedException extends CoordinationException {
 
     /** Creates an exception for the given job method and tick. */
     public JobNotStartedException(String method, JobTick tick) {
-        super(method + " did not run at " + tick.time() + ": the store is not responding. Check the store.", null);
+        super(method + " did not run at " + tick.time() + ": the store is unavailable. Check the store.", null);
     }
 }

@@ -271,6 +271,11 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         worker.skipListeners.add(listener);
     }
 
+    /** Notifies the listener of each job that is removed. It must not block or throw. */
+    public void addRemovalListener(Consumer<String> listener) {
+        worker.removalListeners.add(listener);
+    }
+
     @Override
     public Optional<String> warning() {
         return names().isEmpty()

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param retriesAfterCrash the number of times a {@linkplain JobTick tick} is retried after its run has crashed, from 0
  *     to {@value #MAXIMUM_RETRIES}
  * @param catchUp the number of most recent missed ticks to catch up on, from 0 to {@value #MAXIMUM_CATCH_UP}
- * @param waitsForLock whether a cron tick remains due while the job's lock is busy
+ * @param waitsForLock has no effect, because every job waits for its lock
  * @param firesWithoutStore whether the job is called at its ticks even while the store is unavailable
  * @param runsMissedTick whether the latest cron tick runs late if no instance could run it on time. Unlike {@code catchUp}, this does not apply to ticks that pass during a run
  * @hidden

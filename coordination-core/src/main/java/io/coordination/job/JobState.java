@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param crashed the last run, if it crashed
  * @param wasSkipped whether the lock was busy at the last tick
  * @param heldUntil the end of the last run's minimum hold
- * @param staleLockUntil the time until which a busy lock may be left over from an earlier run
  */
 record JobState(
         Map<String, Instant> cursors,
@@ -30,71 +29,26 @@ record JobState(
         int failures,
         boolean wasSkipped,
         Instant heldUntil,
-        Instant staleLockUntil,
         JobNotes notes) {
 
-    static final JobState EMPTY = new JobState(
-            Map.of(), Instant.EPOCH, null, null, Instant.EPOCH, 0, false, Instant.EPOCH, Instant.EPOCH, JobNotes.EMPTY);
+    static final JobState EMPTY =
+            new JobState(Map.of(), Instant.EPOCH, null, null, Instant.EPOCH, 0, false, Instant.EPOCH, JobNotes.EMPTY);
 
     JobState withCursors(Map<String, Instant> value, Instant cronTick) {
-        return new JobState(
-                value, cronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, staleLockUntil, notes);
+        return new JobState(value, cronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, notes);
     }
 
     JobState withRunning(@Nullable Claim value) {
-        return new JobState(
-                cursors,
-                lastCronTick,
-                value,
-                crashed,
-                lastSuccess,
-                failures,
-                wasSkipped,
-                heldUntil,
-                staleLockUntil,
-                notes);
+        return new JobState(cursors, lastCronTick, value, crashed, lastSuccess, failures, wasSkipped, heldUntil, notes);
     }
 
     JobState withHeldUntil(Instant value) {
-        return new JobState(
-                cursors,
-                lastCronTick,
-                running,
-                crashed,
-                lastSuccess,
-                failures,
-                wasSkipped,
-                value,
-                staleLockUntil,
-                notes);
-    }
-
-    JobState withStaleLockUntil(Instant until) {
-        return new JobState(
-                cursors,
-                lastCronTick,
-                running,
-                crashed,
-                lastSuccess,
-                failures,
-                wasSkipped,
-                heldUntil,
-                ClockReading.later(staleLockUntil, until),
-                notes);
+        return new JobState(cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, value, notes);
     }
 
     JobState withNotes(JobNotes value) {
         return new JobState(
-                cursors,
-                lastCronTick,
-                running,
-                crashed,
-                lastSuccess,
-                failures,
-                wasSkipped,
-                heldUntil,
-                staleLockUntil,
-                value);
+                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, value);
     }
 
     JobState withPause(@Nullable Pause pause) {
@@ -142,7 +96,6 @@ record JobState(
                 outcome == Outcome.SUCCEEDED ? 0 : newFailures,
                 outcome == Outcome.SKIPPED,
                 heldUntil,
-                staleLockUntil,
                 outcome == Outcome.SUCCEEDED ? notes.withLastDuration(run.duration()) : notes);
     }
 

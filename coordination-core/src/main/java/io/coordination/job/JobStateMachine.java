@@ -11,6 +11,8 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,6 +78,9 @@ final class JobStateMachine {
 
     private boolean isStoreUnavailable;
     private @Nullable Long requestedAt;
+
+    /** Whether the last attempt has found the lock busy, and no other job has given way to this one since. */
+    private boolean isWaitingForLock;
 
     JobStateMachine(JobIdentity identity, JobSettings settings, String owner, String instance) {
         this.rowChoice = new RowChoice(identity);
@@ -175,7 +180,7 @@ final class JobStateMachine {
         }
         nextStepAt = Alarm.NEVER;
         if (run != null && run.isUnrecordedIn(state)) {
-            return writeEnd(state, run.recordEndIn(state, now), run.result(), now);
+            return writeEnd(state, run.recordEndIn(state), run.result(), now);
         }
         if (run != null && run.hasRun()) {
             skippedTicks.noteObstacle(SkipReason.STILL_RUNNING, now);
@@ -189,7 +194,7 @@ final class JobStateMachine {
             return checkRunningClaim(state.running(), state, now);
         }
         JobState prepared = view.withLostPause(rowChoice.withMark(timetable.prepareState(state, now), now));
-        if (!prepared.equals(state)) {
+        if (!prepared.equals(state) || view.needsRewrite(now)) {
             return write(prepared, "", now);
         }
         return state.isPaused() ? awaitResume(state, now) : dispatchIfDue(state, now);
@@ -220,10 +225,10 @@ final class JobStateMachine {
     }
 
     private @Nullable Effect checkRunningClaim(Claim running, JobState state, ClockReading now) {
-        JobState withStaleLock = state.withStaleLockUntil(now.time().plus(settings.lease()));
+
         if (running.owner().equals(owner)) {
             // The claim was stored, but this instance did not receive the confirmation in time
-            return write(withStaleLock.withRunning(null), "", now);
+            return write(state.withRunning(null), "", now);
         }
         skippedTicks.noteObstacle(SkipReason.STILL_RUNNING, now);
         if (view.nanosUntilStale() <= 0) {
@@ -232,9 +237,8 @@ final class JobStateMachine {
                     running.instance(),
                     name());
             JobRun crash = running.toJobRun(now.time(), Outcome.CRASHED, null);
-            // An instance that is only paused may still acquire the lock and run the job
-            withStaleLock = withStaleLock.withStaleLockUntil(now.time().plus(running.maximumHold()));
-            return writeEnd(state, withStaleLock.withRunEnded(running, crash, settings), crash, now);
+
+            return writeEnd(state, state.withRunEnded(running, crash, settings), crash, now);
         }
         long nextCheckAt = now.nanos() + Math.min(heartbeatIntervalNanos, view.nanosUntilStale());
         nextStepAt = Math.min(nextCheckAt, standby.nextTickAt(state, now));
@@ -244,12 +248,14 @@ final class JobStateMachine {
     private @Nullable Effect dispatchIfDue(JobState state, ClockReading now) {
         DueTick dueTick = dueTick(state, now);
         if (dueTick == null) {
+            isWaitingForLock = false;
             backoff.reset();
             nextStepAt = standby.nextTickAt(state, now);
         } else if (now.nanos() < backoff.endsAt()) {
             nextStepAt = Math.min(backoff.endsAt(), now.nanos() + heartbeatIntervalNanos);
         } else {
             phase = Phase.DISPATCHED;
+            isWaitingForLock = false;
             nextStepAt = Alarm.NEVER;
             skippedTicks.onDispatch(state, now);
             return new Dispatch(timetable.dispatcher(dueTick));
@@ -293,7 +299,7 @@ final class JobStateMachine {
             return null;
         }
         JobState knownState = localRun != null && localRun.isUnrecordedIn(view.state())
-                ? localRun.recordEndIn(view.state(), now)
+                ? localRun.recordEndIn(view.state())
                 : view.state();
         Claim runningClaim = knownState.running();
         view.assumeState(
@@ -322,8 +328,7 @@ final class JobStateMachine {
         timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
         if (!skipped.isAfter(now.time().minus(OUTAGE_GRACE_PERIOD))) {
             log.warn(
-                    "The job {} was skipped at {}: the store is not responding."
-                            + " Set catchUp to run such ticks later.",
+                    "The job {} was skipped at {}: the store is unavailable." + " Set catchUp to run such ticks later.",
                     name(),
                     skipped);
         }
@@ -396,7 +401,7 @@ final class JobStateMachine {
     private JobTick begin() {
         JobTick tick = Objects.requireNonNull(localRun).claim.tick();
         phase = Phase.RUNNING;
-        if (tick.cause() == JobTick.Cause.MANUAL && tick.attempt() == 1) {
+        if (isRequested(tick)) {
             requestedAt = null;
         }
         return tick;
@@ -432,22 +437,60 @@ final class JobStateMachine {
     }
 
     /**
-     * Called when the tick was claimed but the job did not acquire its lock. If the store is not shared, another
-     * instance may be running the same tick.
+     * Called when the tick was claimed but the job did not acquire its lock.
+     *
+     * @param isExclusive false if the holder of the lock may be running the same tick without a claim
      */
-    void onLockNotAcquired(JobCallResult reason, @Nullable String storeWarning, ClockReading now) {
+    void onLockNotAcquired(JobCallResult reason, boolean isExclusive, ClockReading now) {
         LocalRun run = finish(now);
-        if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
+        if (reason != NotRun.LOCK_BUSY && reason != NotRun.PREVIOUS_PROVIDER_BUSY) {
+            skippedTicks.noteObstacle(SkipReason.STORE_UNAVAILABLE, now);
+            timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
+            backoff.pause(timetable.next(view.state(), now), now);
+        } else if (isExclusive && !run.isSkippedByMinimumHold(view.state(), now)) {
+            awaitLock(now);
+        } else {
             run.skip(view.state(), now);
             return;
         }
-        skippedTicks.noteObstacle(
-                reason == NotRun.LOCK_BUSY ? SkipReason.LOCK_BUSY : SkipReason.STORE_UNAVAILABLE, now);
-        if (reason != NotRun.LOCK_BUSY) {
-            timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
+        run.withdraw();
+        if (requestedAt == null && isRequested(run.claim.tick())) {
+            requestedAt = now.nanos();
         }
-        run.withdraw(reason);
+    }
+
+    private void awaitLock(ClockReading now) {
+        isWaitingForLock = true;
+        skippedTicks.noteObstacle(SkipReason.LOCK_BUSY, now);
         backoff.pause(timetable.next(view.state(), now), now);
+    }
+
+    /**
+     * Ends a dispatched call if a job that ran less recently waits for the same lock, and lets that job try instead.
+     * Otherwise a job that runs without a break would keep the lock from it.
+     */
+    boolean tryGiveWay(Collection<JobStateMachine> jobs, ClockReading now) {
+        if (!rowChoice.identity.sharesLock() || now.time().isBefore(state().heldUntil())) {
+            return false;
+        }
+        JobStateMachine first = jobs.stream()
+                .filter(job ->
+                        job.isWaitingForLock && job.rowChoice.identity.lock().equals(rowChoice.identity.lock()))
+                .filter(job -> job.state().heldUntil().isBefore(state().heldUntil()))
+                .min(Comparator.comparing(job -> job.state().heldUntil()))
+                .orElse(null);
+        if (first != null) {
+            first.isWaitingForLock = false;
+            first.backoff.endPause();
+            first.refresh(now);
+            awaitLock(now);
+            dismiss(now);
+        }
+        return first != null;
+    }
+
+    private static boolean isRequested(JobTick tick) {
+        return tick.cause() == JobTick.Cause.MANUAL && tick.attempt() == 1;
     }
 
     private LocalRun finish(ClockReading now) {

@@ -1,5 +1,6 @@
 package io.coordination.job;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ public interface JobStore {
 
     /** The number of characters after which a history is truncated. All stored text is ASCII. */
     int HISTORY_LENGTH = 5_000;
+
+    /** How long the row of a job is kept after the last instance with that job has gone. */
+    Duration RETENTION = Duration.ofDays(90);
 
     /**
      * The state of a job. Each change has a higher version, and version 0 denotes a job that is not stored.
@@ -58,6 +62,9 @@ public interface JobStore {
 
     /** Returns the histories of one or more jobs. A job that is not stored has no entry. */
     Map<String, String> histories(List<String> jobs);
+
+    /** Deletes the rows with a lower version, and their histories. By default, a store keeps all rows. */
+    default void deleteOlderThan(long version) {}
 
     /**
      * Returns a warning, including the remedy, if other instances currently cannot see these rows. Returns null if they

@@ -19,6 +19,7 @@ final class JobView {
     /** After an outage that this instance has not seen, the owner of a run needs about a second to report again. */
     private static final long MIN_OBSERVATION_NANOS = Duration.ofMillis(1_500).toNanos();
 
+    private static final Duration REWRITE_INTERVAL = Duration.ofDays(7);
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     final String job;
@@ -79,6 +80,11 @@ final class JobView {
 
     void onStoreUnreachable() {
         isReachable = false;
+    }
+
+    /** Whether the row must be written so that it does not look like that of a removed job. */
+    boolean needsRewrite(ClockReading now) {
+        return version > 0 && version < now.time().minus(REWRITE_INTERVAL).toEpochMilli();
     }
 
     /** Returns the time until the row has been unchanged for a full lease. */

@@ -44,7 +44,7 @@ final class JobWarnings {
             case NO_THREAD ->
                 "Its thread did not start in time. If the instance was not overloaded or paused, set"
                         + " coordination.jobs.own-threads=true, or raise spring.task.scheduling.pool.size.";
-            case STORE_UNAVAILABLE -> "The store did not respond.";
+            case STORE_UNAVAILABLE -> "The store was unavailable.";
             case NO_INSTANCE -> "No instance was ready to run it.";
             case LOCK_BUSY, MINIMUM_HOLD, PAUSED -> "Its lock was busy.";
         };

@@ -3,6 +3,7 @@ package io.coordination.job;
 import io.coordination.job.JobStateMachine.Effect;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Rows;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
@@ -59,6 +60,7 @@ final class JobWorker {
 
     final List<Consumer<String>> nameListeners = new CopyOnWriteArrayList<>();
     final List<BiConsumer<String, JobRun.Skip>> skipListeners = new CopyOnWriteArrayList<>();
+    final List<Consumer<String>> removalListeners = new CopyOnWriteArrayList<>();
     final StoreClock clock;
 
     private final TimeSource time;
@@ -67,12 +69,17 @@ final class JobWorker {
     private final Map<JobStateMachine, CompletableFuture<@Nullable Void>> pendingOutcomeWrites = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
     private long nextRefreshAt;
+
+    /** The first cleanup leaves other instances time to rewrite their rows after a long downtime. Used only by the task. */
+    private long nextCleanupAt;
+
     private boolean isClosed;
     private volatile boolean isStopped;
 
     JobWorker(Executor executor, TimeSource time, Scheduler scheduler) {
         this.time = time;
         this.clock = new StoreClock(time.now());
+        this.nextCleanupAt = time.nanos() + 2 * REFRESH_INTERVAL_NANOS;
         this.task = new SerialTask("Job scheduling", this::runRound, executor, time, scheduler);
     }
 
@@ -141,6 +148,7 @@ final class JobWorker {
                 Map<DueJob, Change> changes = withLock(now -> step(dueJobs, callbacks, now));
                 runAll(callbacks);
                 write(changes, callbacks);
+                deleteUnusedRows();
             }
         } finally {
             long delayNanos = withLock(now -> finishRound(callbacks, now));
@@ -150,6 +158,20 @@ final class JobWorker {
             } else if (delayNanos < Alarm.NEVER) {
                 task.requestAfter(Duration.ofNanos(delayNanos));
             }
+        }
+    }
+
+    private void deleteUnusedRows() {
+        if (time.nanos() < nextCleanupAt || isStopped) {
+            return;
+        }
+        nextCleanupAt = time.nanos() + Duration.ofDays(1).toNanos();
+        try {
+            store().deleteOlderThan(withLock(ClockReading::time)
+                    .minus(JobStore.RETENTION)
+                    .toEpochMilli());
+        } catch (RuntimeException failure) {
+            log.info("The rows of removed jobs could not be deleted; retrying in a day: {}", LogText.describe(failure));
         }
     }
 
@@ -292,7 +314,8 @@ final class JobWorker {
     private void dispatch(JobStateMachine job, @Nullable Effect effect, List<Runnable> callbacks) {
         if (effect instanceof JobStateMachine.Dispatch && isStopped) {
             job.dismiss(clock.at(time.nanos()));
-        } else if (effect instanceof JobStateMachine.Dispatch dispatch) {
+        } else if (effect instanceof JobStateMachine.Dispatch dispatch
+                && !job.tryGiveWay(jobs.values(), clock.at(time.nanos()))) {
             callbacks.add(dispatch.dispatcher());
         }
     }
@@ -307,7 +330,9 @@ final class JobWorker {
                 .removeIf(
                         end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreUnavailable())
                                 && callbacks.add(() -> end.getValue().complete(null)));
-        jobs.values().removeIf(JobStateMachine::isRemoved);
+        jobs.values()
+                .removeIf(job -> job.isRemoved()
+                        && callbacks.add(() -> removalListeners.forEach(listener -> listener.accept(job.name()))));
         long next = activeJobs().mapToLong(JobStateMachine::nextStepAt).min().orElse(Alarm.NEVER);
         if (!isStopped && !jobs.isEmpty()) {
             boolean isIdle = next > now.nanos() + IDLE_REFRESH_INTERVAL_NANOS;

@@ -79,6 +79,14 @@ public final class LocalJobStore implements JobStore {
         return select(histories, jobs);
     }
 
+    @Override
+    public void deleteOlderThan(long version) {
+        synchronized (rows) {
+            rows.values().removeIf(row -> row.version() < version);
+            histories.keySet().retainAll(rows.keySet());
+        }
+    }
+
     private <T> Map<String, T> select(Map<String, T> source, List<String> jobs) {
         Map<String, T> found = new HashMap<>();
         synchronized (rows) {

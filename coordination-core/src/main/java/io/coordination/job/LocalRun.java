@@ -17,7 +17,7 @@ final class LocalRun {
     private final JobSettings settings;
     private final HoldLimits hold;
     private final long startedAt;
-    private boolean mayHaveAcquiredLock;
+
     private boolean hasEnded;
 
     /** The result; null while the job is running, or if the tick remains due. */
@@ -41,7 +41,7 @@ final class LocalRun {
         result = failure == null
                 ? claim.toJobRun(end, outcome, null)
                 : claim.toJobRun(end, outcome, failure.getClass().getName()).withMessage(failure.getMessage());
-        mayHaveAcquiredLock = outcome != Outcome.SKIPPED;
+
         hasEnded = true;
     }
 
@@ -53,8 +53,7 @@ final class LocalRun {
     }
 
     /** Releases the tick without running the job. */
-    void withdraw(JobCallResult reason) {
-        mayHaveAcquiredLock = reason != JobCallResult.NotRun.LOCK_BUSY;
+    void withdraw() {
         hasEnded = true;
     }
 
@@ -66,18 +65,14 @@ final class LocalRun {
         return hasEnded;
     }
 
-    /** Whether a busy lock causes the tick to be skipped. */
-    boolean isSkippedByBusyLock(JobState state, ClockReading now) {
+    /** Whether the job's own minimum hold skips the tick. Any other tick waits for a busy lock. */
+    boolean isSkippedByMinimumHold(JobState state, ClockReading now) {
         JobTick tick = claim.tick();
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
             return false;
         }
-        // During the minimum hold, the lock is busy on purpose
-        boolean mayBeLeftOver = settings.runsLate()
-                && now.time().isBefore(state.staleLockUntil())
-                && !now.time().isBefore(state.heldUntil());
-        return tick.cause() == JobTick.Cause.MANUAL
-                || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
+        return now.time().isBefore(state.heldUntil())
+                && (tick.cause() == JobTick.Cause.MANUAL || claim.schedule().startsWith(Claim.CRON));
     }
 
     /** Whether the end of the run is still missing from the given state. */
@@ -87,13 +82,9 @@ final class LocalRun {
         return replacesCrash ? state.isAwaitingEndOf(claim) : claim.isSameAs(state.running());
     }
 
-    JobState recordEndIn(JobState state, ClockReading now) {
+    JobState recordEndIn(JobState state) {
         JobState next = result == null ? state.withRunning(null) : state.withRunEnded(claim, result, settings);
-        if (result != null && mayHaveAcquiredLock) {
-            next = next.withHeldUntil(claim.startedAt().plus(hold.minimum()));
-        }
-        // The release of the lock may not have reached the store
-        return mayHaveAcquiredLock ? next.withStaleLockUntil(now.time().plus(settings.lease())) : next;
+        return hasRun() ? next.withHeldUntil(claim.startedAt().plus(hold.minimum())) : next;
     }
 
     /** Returns null if the tick remains due. */

@@ -1,6 +1,7 @@
 package io.coordination.job;
 
 import io.coordination.Internal;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -83,7 +84,7 @@ public sealed interface Schedule {
     private static Duration requireValid(String name, Duration interval) {
         if (!accepts(interval)) {
             throw new IllegalArgumentException(
-                    "The " + name + " of a job must be from 1 ms to 365 days, but was " + interval + ".");
+                    "The " + name + " of a job must be from 1 ms to 365 days, but was " + LogText.of(interval) + ".");
         }
         return interval.truncatedTo(ChronoUnit.MILLIS);
     }

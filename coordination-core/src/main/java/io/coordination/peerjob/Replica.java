@@ -1,10 +1,12 @@
 package io.coordination.peerjob;
 
+import io.coordination.job.JobStore;
 import io.coordination.peerjob.JobMessage.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The jobs in one voter's memory. Acts as a Paxos acceptor for each job. A pure state machine that is not thread-safe.
@@ -21,7 +23,7 @@ final class Replica {
         if (request.kind() == Kind.READ || request.kind() == Kind.READ_HISTORY) {
             return request.createResponse(Kind.YES, request.kind() == Kind.READ ? stored.withoutHistory() : stored);
         }
-        if (jobs.size() >= MAX_JOBS && !jobs.containsKey(requested.name())) {
+        if (!jobs.containsKey(requested.name()) && !tryMakeRoom(requested.promised())) {
             return request.createResponse(Kind.FULL, stored);
         }
         // No ballot is promised twice, so two writers cannot both get a majority for the same number
@@ -34,6 +36,14 @@ final class Replica {
             return request.createResponse(Kind.YES, StoredJob.absent(requested.name()));
         }
         return request.createResponse(Kind.NO, stored.withoutHistory());
+    }
+
+    /** A ballot is the time of its proposal in microseconds, so an old one belongs to a removed job. */
+    private boolean tryMakeRoom(long ballot) {
+        if (jobs.size() >= MAX_JOBS) {
+            jobs.values().removeIf(job -> job.promised() < ballot - TimeUnit.MICROSECONDS.convert(JobStore.RETENTION));
+        }
+        return jobs.size() < MAX_JOBS;
     }
 
     JobMessage createPage(JobMessage request) {

@@ -45,16 +45,7 @@ class JobFormatTests {
 
         assertThat(parseState(STORED_STATE))
                 .isEqualTo(new JobState(
-                        Map.of("c1f", at(6000)),
-                        at(1000),
-                        running,
-                        null,
-                        at(2000),
-                        3,
-                        true,
-                        at(4000),
-                        at(5000),
-                        JobNotes.EMPTY));
+                        Map.of("c1f", at(6000)), at(1000), running, null, at(2000), 3, true, at(4000), JobNotes.EMPTY));
         assertThat(JobFormat.parseHistory(STORED_RUN))
                 .containsExactly(new JobRun(
                         new JobTick(at(7000), Cause.MANUAL, 1),
@@ -165,7 +156,6 @@ class JobFormatTests {
                 randomTime(),
                 random.nextInt(1_000),
                 random.nextBoolean(),
-                randomTime(),
                 randomTime(),
                 new JobNotes(
                         random.nextBoolean()

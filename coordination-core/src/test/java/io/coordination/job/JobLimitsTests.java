@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.coordination.job.Schedule.FixedDelay;
 import io.coordination.job.Schedule.FixedRate;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +63,7 @@ class JobLimitsTests {
         assertThat(Schedule.accepts(interval)).isFalse();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FixedRate(interval))
-                .withMessage("The period of a job must be from 1 ms to 365 days, but was %s.", interval);
+                .withMessage("The period of a job must be from 1 ms to 365 days, but was %s.", LogText.of(interval));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FixedDelay(interval))
                 .withMessageStartingWith("The delay of a job must be");

@@ -33,6 +33,7 @@ class ReleasedJobNotesTests {
                         Duration.ofSeconds(7),
                         skipped.withSkip(JobRun.SkipReason.NO_THREAD, 2),
                         skipped.withSkip(JobRun.SkipReason.LOCK_BUSY, 5)));
-        assertThat(JobFormat.format(state)).isEqualTo(RELEASED);
+        // The last field of the first line is no longer used
+        assertThat(JobFormat.format(state)).isEqualTo(RELEASED.replace(" 5000", " 0"));
     }
 }

@@ -17,9 +17,8 @@ import org.springframework.core.annotation.AliasFor;
  * public void sendInvoices() { ... }
  * }</pre>
  *
- * <p>Each call acquires the lock, as {@link WithLock} does, and is skipped while the lock is busy. A direct call also
- * acquires the lock, but does not count as a tick. The lease is renewed automatically while the method runs, so its
- * duration does not have to cover the execution time.
+ * <p>Each call acquires the lock, as {@link WithLock} does. A tick waits while the lock is busy, whereas a direct call
+ * is skipped. The lease is renewed while the method runs, so its duration does not have to cover the execution time.
  *
  * <p>With {@code coordination.defaults=v2}, <b>the latest missed tick runs late</b>, so a night job may run at noon
  * after an outage. {@code catchUp = 0} prevents that.
@@ -58,8 +57,7 @@ public @interface SchedulerLock {
     /**
      * {@return how many missed ticks are caught up, with one run each; at most 1,000} The most recent ticks are used,
      * so 1 means a single run after any outage. Any value, including 0, overrides
-     * {@code coordination.jobs.run-missed-tick}. A tick that finds the lock busy counts as missed only if the previous
-     * run may still hold it: for one lease after its end, or for the maximum hold after a crash.
+     * {@code coordination.jobs.run-missed-tick}.
      */
     int catchUp() default 0;
 

@@ -119,6 +119,23 @@ public final class JdbcJobStore implements JobStore {
         return batches.send(changes);
     }
 
+    /** Reads the ids first, because MySQL would lock every row that a delete scans. */
+    @Override
+    public void deleteOlderThan(long version) {
+        List<String> ids = run(
+                Purpose.READ,
+                jdbc -> jdbc.query(
+                        "select id from " + table.name() + " where version < ? and "
+                                + format(jdbc).ownRows(),
+                        (row, number) -> row.getString(1),
+                        version));
+        for (String id : ids) {
+            run(
+                    Purpose.OTHER,
+                    jdbc -> jdbc.update("delete from " + table.name() + " where id = ? and version < ?", id, version));
+        }
+    }
+
     /**
      * Checks the write privileges without changing anything. Throws the same exception as a write if the database user
      * lacks them.

@@ -26,6 +26,7 @@ public final class RedisJobStore implements JobStore {
 
     private static final Script READ = Script.read("read-jobs");
     private static final Script REPLACE = Script.read("replace-jobs");
+    private static final Script DELETE = Script.read("delete-jobs");
     private static final Pattern VERSION = Pattern.compile("(\\d{1,18})\n");
 
     private final RedisDriver redis;
@@ -73,6 +74,15 @@ public final class RedisJobStore implements JobStore {
                 .filter(i -> !reply.get(i + 2).isEmpty())
                 .boxed()
                 .collect(Collectors.toMap(jobs::get, i -> reply.get(i + 2)));
+    }
+
+    @Override
+    public void deleteOlderThan(long version) {
+        String cursor = "0";
+        do {
+            cursor = String.valueOf(
+                    redis.call(DELETE, keys, cursor, Long.toString(version)).get(0));
+        } while (!cursor.equals("0"));
     }
 
     private List<String> readFields(String fieldPrefix, List<String> jobs) {

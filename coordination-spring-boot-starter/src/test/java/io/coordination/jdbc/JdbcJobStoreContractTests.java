@@ -64,6 +64,22 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     }
 
     @Test
+    void cleanupDeletesOnlyTheOldRowsOfItsApplication() {
+        createTable("old_jobs");
+        List<JobStore> stores = List.of(store("old_jobs", ""), store("old_jobs", "bank's"), store("old_jobs", "shop"));
+        for (JobStore store : stores) {
+            store.replace(
+                    List.of(new Change("old", 0, new Row(1, ""), "run\n"), new Change("new", 0, new Row(2, ""), "")));
+        }
+
+        for (JobStore store : stores) {
+            assertThat(store.read(List.of("old", "new")).rows()).containsOnlyKeys("old", "new");
+            store.deleteOlderThan(2);
+            assertThat(store.read(List.of("old", "new")).rows()).containsOnlyKeys("new");
+        }
+    }
+
+    @Test
     void missingTableErrorNamesTheScript() {
         JobStore store = store("late_jobs", "");
         assertUnusable(store);

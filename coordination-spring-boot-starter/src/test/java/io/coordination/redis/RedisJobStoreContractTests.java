@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +86,18 @@ class RedisJobStoreContractTests extends JobStoreContract {
     @Override
     protected JobStore store() {
         return new RedisJobStore(connections, prefix);
+    }
+
+    @Test
+    void cleanupDeletesOldRowsWithTheirHistories() {
+        store().replace(IntStream.rangeClosed(1, 1_500)
+                .mapToObj(version -> new Change("jöb " + version, 0, new Row(version, "state"), "run\n"))
+                .toList());
+
+        store().deleteOlderThan(1_500);
+
+        assertThat(new StringRedisTemplate(factory).opsForHash().keys(prefix + ":jobs"))
+                .containsOnly("row:jöb 1500", "history:jöb 1500");
     }
 
     @Test

@@ -83,7 +83,7 @@ public final class FailureLog {
         }
     }
 
-    private static Throwable rootOf(Throwable failure) {
+    public static Throwable rootOf(Throwable failure) {
         Throwable root = failure;
         for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
             root = root.getCause();

@@ -1,5 +1,6 @@
 package io.coordination.spring.adapter;
 
+import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
@@ -87,7 +88,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider, BeanFac
                 beans,
                 "A job needs a @Scheduled method with a fixed lock name, ShedLock's mode PROXY_METHOD, and this adapter as"
                         + " the LockProvider bean, without a wrapper. Otherwise schedule the task with JobScheduler.");
-        return acquire(configuration);
+        return acquire(configuration, () -> {});
     }
 
     @Override
@@ -103,7 +104,9 @@ public class CoordinationLockProvider implements ExtensibleLockProvider, BeanFac
     /** A retry takes over the minimum hold of the earlier attempt. It is never skipped, as that would look like a success. */
     private Optional<SimpleLock> acquireForAttempt(ScheduledCall call, LockConfiguration configuration) {
         Lease earlier = call.lastLease();
-        Optional<SimpleLock> lock = acquire(earlier == null ? configuration : takeOverHold(earlier, configuration));
+        Optional<SimpleLock> lock = acquire(
+                earlier == null ? configuration : takeOverHold(earlier, configuration),
+                () -> call.skip(NotRun.PREVIOUS_PROVIDER_BUSY));
         if (lock.isPresent()) {
             call.rememberLease(((HeldLock) lock.get()).lease);
         } else if (earlier != null) {
@@ -123,7 +126,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider, BeanFac
                         ClockProvider.now(), configuration.getName(), configuration.getLockAtMostFor(), remaining);
     }
 
-    private Optional<SimpleLock> acquire(LockConfiguration configuration) {
+    private Optional<SimpleLock> acquire(LockConfiguration configuration, Runnable onPreviousBusy) {
         Resource resource = Resource.named(configuration.getName());
         LockOptions options = locks.get()
                 .optionsFor(resource)
@@ -140,7 +143,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider, BeanFac
         try {
             lock = previous == null
                     ? hold(lease, configuration, null)
-                    : lockWithPrevious(previous, configuration)
+                    : lockWithPrevious(previous, configuration, onPreviousBusy)
                             .flatMap(previousLock -> hold(lease, configuration, previousLock));
             return lock;
         } finally {
@@ -150,10 +153,15 @@ public class CoordinationLockProvider implements ExtensibleLockProvider, BeanFac
         }
     }
 
-    private static Optional<SimpleLock> lockWithPrevious(LockProvider previous, LockConfiguration configuration) {
+    private static Optional<SimpleLock> lockWithPrevious(
+            LockProvider previous, LockConfiguration configuration, Runnable onBusy) {
         IN_PREVIOUS_PROVIDER.set(true);
         try {
-            return previous.lock(configuration);
+            Optional<SimpleLock> lock = previous.lock(configuration);
+            if (lock.isEmpty()) {
+                onBusy.run();
+            }
+            return lock;
         } finally {
             IN_PREVIOUS_PROVIDER.remove();
         }

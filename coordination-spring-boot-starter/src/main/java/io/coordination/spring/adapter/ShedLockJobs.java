@@ -64,7 +64,7 @@ public final class ShedLockJobs implements JobFinder {
                 name,
                 JobSettings.of(locks.get().optionsFor(Resource.named(name)).lease())
                         .withRunsMissedTick(true),
-                true);
+                false);
     }
 
     @Override

@@ -103,6 +103,11 @@ public final class FallbackJobStore implements JobStore {
     }
 
     @Override
+    public void deleteOlderThan(long version) {
+        (warning.get() == null ? database : memory).deleteOlderThan(version);
+    }
+
+    @Override
     public @Nullable String warning() {
         return warning.get();
     }

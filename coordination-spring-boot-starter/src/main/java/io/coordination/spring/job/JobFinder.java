@@ -16,7 +16,7 @@ public interface JobFinder {
      * The lock and settings of a job.
      *
      * @param lock the lock name, followed by the key in brackets if there is one
-     * @param hasMinimumHold whether the lock may remain held long after a run has ended
+     * @param hasMinimumHold has no effect
      * @hidden
      */
     record Job(String lock, JobSettings settings, boolean hasMinimumHold) {}

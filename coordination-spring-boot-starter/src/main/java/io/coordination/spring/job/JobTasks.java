@@ -172,11 +172,10 @@ public final class JobTasks {
         String lock = jobMethod.job.lock();
         JobIdentity identity = names.acquire(lock, jobMethod.method);
         String name = identity.defaultName();
-        // Jobs that share a lock wait for each other
+
         JobSettings settings = jobMethod
                 .job
                 .settings()
-                .withWaitsForLock(identity.sharesLock() && !jobMethod.job.hasMinimumHold())
                 .withRunsMissedTick(runsMissedTicks && jobMethod.job.settings().runsMissedTick());
         JobErrors errors = new JobErrors(name, rethrow -> runOn(scheduler, new DispatchedTask(task, rethrow)));
         JobRegistry.Registration registration = registry.add(identity, settings, schedule, initialDelay, firing -> {

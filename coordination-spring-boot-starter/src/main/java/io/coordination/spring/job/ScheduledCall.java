@@ -166,8 +166,13 @@ public final class ScheduledCall {
 
     /** Records that the method does not run in this attempt because its lock was not acquired. */
     public void onLockNotAcquired(Reason reason) {
+        skip(reason == Reason.BUSY ? NotRun.LOCK_BUSY : NotRun.LOCK_UNAVAILABLE);
+    }
+
+    /** Records why the method does not run in this attempt. The first reason counts. */
+    public void skip(NotRun reason) {
         synchronized (this) {
-            skipReason = reason == Reason.BUSY ? NotRun.LOCK_BUSY : NotRun.LOCK_UNAVAILABLE;
+            skipReason = Objects.requireNonNullElse(skipReason, reason);
         }
     }
 

@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
@@ -18,8 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * The meters for scheduled jobs, tagged with {@code name}. A scrape reads only from memory. The gauges of a removed job
- * report NaN until it is added again.
+ * The meters for scheduled jobs, tagged with {@code name}. A scrape reads only from memory. They are removed with their job.
  */
 final class JobMeters {
 
@@ -28,7 +26,7 @@ final class JobMeters {
     private final ScheduledJobs jobs;
     private final Meters meters;
     private final LimitedNames names = new LimitedNames("job");
-    private final Set<String> registeredTagValues = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> tagValuesByJob = new ConcurrentHashMap<>();
     private final Map<String, Counter> skippedTicks = new ConcurrentHashMap<>();
 
     private JobMeters(ScheduledJobs jobs, Meters meters) {
@@ -45,11 +43,12 @@ final class JobMeters {
         jobs.addJobListener(jobMeters::add);
         if (jobs instanceof JobRegistry jobRegistry) {
             jobRegistry.addSkipListener(jobMeters::countSkipped);
+            jobRegistry.addRemovalListener(jobMeters::remove);
         }
     }
 
     private void countSkipped(String job, JobRun.Skip skip) {
-        Counter counter = skippedTicks.get(names.toTagValue(job));
+        Counter counter = skippedTicks.get(tagValuesByJob.getOrDefault(job, job));
         if (counter != null && !skip.reason().isIntended()) {
             counter.increment(skip.ticks());
         }
@@ -60,17 +59,29 @@ final class JobMeters {
      * scheduled.
      */
     private void add(String job) {
-        String tagValue = names.toTagValue(job);
         try {
-            if (registeredTagValues.add(tagValue)) {
-                register(tagValue);
-            }
+            tagValuesByJob.computeIfAbsent(job, name -> register(names.toTagValue(name)));
         } catch (RuntimeException failure) {
             log.warn("The meters of the job {} could not be registered.", job, failure);
         }
     }
 
-    private void register(String tagValue) {
+    private void remove(String job) {
+        tagValuesByJob.computeIfPresent(job, (name, tagValue) -> {
+            if (jobs.status(job).isPresent()) {
+                return tagValue;
+            }
+            meters.with("name", job).remove();
+            skippedTicks.remove(job);
+            names.remove(job);
+            return null;
+        });
+    }
+
+    private String register(String tagValue) {
+        if (skippedTicks.containsKey(tagValue)) {
+            return tagValue;
+        }
         Meters jobMeters = meters.with("name", tagValue);
         skippedTicks.put(tagValue, jobMeters.counter("skipped", "Ticks that were due and did not run"));
         var statuses = new StatusMeters<>(jobMeters, this, source -> source.findStatuses(tagValue));
@@ -84,6 +95,7 @@ final class JobMeters {
         statuses.gauge(
                 "long.run", "1 if the current run takes unusually long", max(status -> status.runsLong() ? 1 : 0));
         statuses.gauge("paused", "1 if the job is paused", max(status -> status.pause() == null ? 0 : 1));
+        return tagValue;
     }
 
     private static double lastSuccessNanos(Stream<JobStatus> statuses) {
@@ -100,7 +112,7 @@ final class JobMeters {
 
     private Stream<JobStatus> findStatuses(String tagValue) {
         Stream<String> jobNames = tagValue.equals(LimitedNames.OTHER)
-                ? jobs.names().stream().filter(job -> names.toTagValue(job).equals(tagValue))
+                ? jobs.names().stream().filter(job -> tagValue.equals(tagValuesByJob.get(job)))
                 : Stream.of(tagValue);
         // A job also answers to the name that it had before it found its row
         return jobNames.flatMap(

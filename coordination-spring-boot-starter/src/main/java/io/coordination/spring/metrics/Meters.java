@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
@@ -22,6 +23,15 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
 
     Meters with(String tag, String value) {
         return new Meters(registry, prefix, tags.and(tag, value));
+    }
+
+    /** Removes the meters with this prefix and these tags. */
+    void remove() {
+        Search.in(registry)
+                .name(name -> name.startsWith(prefix))
+                .tags(tags)
+                .meters()
+                .forEach(registry::remove);
     }
 
     Counter counter(String name, String description) {

@@ -138,11 +138,15 @@ class JobCallTests {
     }
 
     @Test
-    void busyLockSkipsTheRun() throws InterruptedException {
+    void manualRunWaitsForABusyLock() throws InterruptedException {
         try (Lease other = instance.bean(DistributedLockManager.class).acquire(Resource.named("busy"))) {
-            assertThat(instance.runNow(other.resource().name()).skip().reason()).isEqualTo(JobRun.SkipReason.LOCK_BUSY);
+            instance.jobs().runNow(other.resource().name());
+            runs.awaitMoreRuns("frequent", 3);
+            assertThat(runs.runsOf("busy")).isEmpty();
         }
-        assertThat(runs.runsOf("busy")).isEmpty();
+        assertThat(instance.awaitHistory("busy", 1))
+                .extracting(JobRun::outcome)
+                .containsExactly(JobRun.Outcome.SUCCEEDED);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.job.JobRun;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.adapter.CoordinationLockProvider;
+import io.coordination.spring.adapter.SideBySide;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
@@ -167,6 +169,53 @@ class ShedLockJobTests {
         runs.awaitRuns("called", 2);
         assertThat(runs.runsOf("locked")).isNotEmpty();
         assertThat(output).contains("takes the lock \"checked\", but is not a job");
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableSchedulerLock(defaultLockAtMostFor = "1m")
+    static class SideBySideConfiguration {
+        @Bean
+        static SideBySide sideBySide(ObjectProvider<DistributedLockManager> locks) {
+            return new SideBySide(locks::getObject);
+        }
+
+        /** An instance of the previous version holds the lock "old". */
+        @Bean
+        LockProvider previous() {
+            return configuration -> configuration.getName().equals("old") ? Optional.empty() : Optional.of(() -> {});
+        }
+    }
+
+    static class JobsWithBusyLocks extends RecordingBean {
+
+        @Scheduled(fixedDelay = 20)
+        @SchedulerLock(name = "shared", lockAtLeastFor = "200ms")
+        public void frequent() {
+            recorder.record("frequent");
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @SchedulerLock(name = "shared", lockAtLeastFor = "10ms")
+        public void rare() {
+            recorder.record("rare");
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @SchedulerLock(name = "old")
+        public void old() {
+            recorder.record("old");
+        }
+    }
+
+    @Test
+    void tickWaitsForAnotherJobButNotForThePreviousProvider() {
+        JobInstance instance =
+                instances.start("LOCAL", List.of(SideBySideConfiguration.class, JobsWithBusyLocks.class));
+
+        runs.awaitRuns("frequent", 1);
+        runs.awaitMoreRuns("rare", 2);
+
+        assertThat(instance.awaitHistory("old", 1)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SKIPPED);
     }
 
     @EnableResilientMethods

@@ -46,13 +46,14 @@ class JobMetersTests {
     }
 
     @Test
-    void removedJobHasNoValuesUntilAddedAgain() {
+    void removedJobHasNoMetersUntilAddedAgain() {
         JobRegistry.Registration first = fixture.add("archive", FAILURE);
         fixture.time.advance(Duration.ofSeconds(90));
         assertThat(gauge("failures", "archive")).isEqualTo(2);
 
         first.cancel();
-        assertThat(gauge("failures", "archive")).isNaN();
+        fixture.time.advance(Duration.ofSeconds(1));
+        assertThat(registry.getMeters()).isEmpty();
 
         fixture.add("archive", FAILURE);
         fixture.time.advance(Duration.ofSeconds(1));
@@ -67,6 +68,19 @@ class JobMetersTests {
 
         assertThat(registry.getMeters()).hasSize(6 * (LimitedNames.MAX_NAMES + 1));
         assertThat(gauge("failures", LimitedNames.OTHER)).isOne();
+    }
+
+    @Test
+    void removedJobsMakeRoomForOtherNames() {
+        IntStream.range(0, LimitedNames.MAX_NAMES)
+                .forEach(number -> fixture.add("job-" + number, SUCCESS).cancel());
+        fixture.time.advance(Duration.ofSeconds(1));
+
+        fixture.add("last", FAILURE);
+        fixture.time.advance(Duration.ofSeconds(1));
+
+        assertThat(registry.getMeters()).hasSize(6);
+        assertThat(gauge("failures", "last")).isOne();
     }
 
     private double gauge(String meter, String job) {

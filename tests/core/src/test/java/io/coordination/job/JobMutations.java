@@ -64,7 +64,10 @@ final class JobMutations {
                 new Mutation(
                         "a write keeps the version of the row",
                         SECOND_CLAIM,
-                        Mutant.of(JobView.class, "Math.max(version + 1, now.time().toEpochMilli())", "1")),
+                        Mutant.of(
+                                JobView.class,
+                                "Math.max(version + 1, now.time().toEpochMilli())",
+                                "now.time().toEpochMilli() / 86_400_000 * 86_400_000")),
                 new Mutation(
                         "a call that has waited for its thread claims a running job",
                         SECOND_CLAIM,
@@ -157,16 +160,9 @@ final class JobMutations {
                                 "state.running() == null ? state.crashed() :",
                                 "state.running() == null ? run.claim :")),
                 new Mutation(
-                        "a lingering lock cancels a retry or a missed tick",
-                        TICK_LOST,
-                        Mutant.of(
-                                LocalRun.class,
-                                "JobTick.Cause.CATCH_UP) { return false;",
-                                "JobTick.Cause.CATCH_UP) { return true;")),
-                new Mutation(
-                        "a lingering lock cancels the next tick",
-                        TICK_LOST,
-                        Mutant.of(LocalRun.class, "&& !mayBeLeftOver", "")));
+                        "a lingering lock cancels a tick",
+                        "the history has a wrong outcome",
+                        Mutant.of(JobStateMachine.class, "isExclusive && !run.", "!isExclusive && !run.")));
     }
 
     private static Stream<Mutation> tickMutations() {

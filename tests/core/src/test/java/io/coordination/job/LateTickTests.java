@@ -78,16 +78,14 @@ class LateTickTests {
     }
 
     @Test
-    void busyLockSkipsACronTick() {
+    void busyLockDelaysACronTick() {
         jobs.isLockBusy = true;
         List<Instant> ticks = jobs.add(jobs.start("first"), BILLING, EVERY_MINUTE);
         jobs.advanceSeconds(90);
 
         jobs.isLockBusy = false;
-        jobs.advanceSeconds(5);
-        assertThat(ticks).isEmpty();
+        jobs.advanceSeconds(10);
 
-        jobs.advanceSeconds(55);
         assertThat(ticks).hasSize(1);
     }
 

@@ -124,7 +124,10 @@ final class SimulatedInstance implements JobStore {
     private void run(Attempt attempt, Firing firing) {
         NotRun refusal = walk.lock(attempt.job).acquire(attempt);
         if (refusal != null) {
-            recordEnd(attempt, refusal == NotRun.LOCK_BUSY ? Outcome.SKIPPED : null);
+            recordEnd(attempt, null);
+            if (attempt.isManual() && !attempt.isRetry()) {
+                requestedManualRuns.add(attempt.job);
+            }
             end(firing, refusal);
             return;
         }

@@ -224,6 +224,23 @@ class PeerJobStoreTests {
     }
 
     @Test
+    void fullVoterForgetsJobsThatAreOlderThanTheRetention() {
+        Replica replica = new Replica();
+        jobNames(Replica.MAX_JOBS)
+                .forEach(job -> replica.mergeCopy(StoredJob.absent(job).withBallot(1)));
+        long retention = JobStore.RETENTION.toNanos() / 1_000;
+
+        assertThat(Stream.of(retention, retention + 2)
+                        .map(ballot -> new JobMessage(
+                                Kind.PREPARE,
+                                1,
+                                1,
+                                List.of(StoredJob.absent("new").withPromise(ballot))))
+                        .map(request -> replica.respond(request).kind()))
+                .containsExactly(Kind.FULL, Kind.YES);
+    }
+
+    @Test
     void corruptedBodyIsRejectedOrRoundTripsExactly() throws MalformedMessageException {
         StoredJob job = StoredJob.absent("job").withChange(new Change("job", 0, new Row(7, "state"), "run\n"), 99);
         Bundle bundle = new Bundle(Map.of("a", 5L, "b", 6L), List.of(new JobMessage(Kind.ACCEPT, 5, 1, List.of(job))));

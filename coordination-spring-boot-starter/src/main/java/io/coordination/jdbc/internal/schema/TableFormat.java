@@ -85,7 +85,16 @@ public record TableFormat(Dialect dialect, String application, Charset charset) 
 
     /** Returns the suffix for the value list of an insert. */
     public String valueSuffix() {
-        return application.isEmpty() ? "" : ", '" + application.replaceAll("[^\\w .:-]", "?") + "'";
+        return application.isEmpty() ? "" : ", " + applicationLiteral();
+    }
+
+    /** Returns a condition for the rows that were inserted with {@link #valueSuffix}. */
+    public String ownRows() {
+        return application.isEmpty() ? "application is null" : "application = " + applicationLiteral();
+    }
+
+    private String applicationLiteral() {
+        return "'" + application.replaceAll("[^\\w .:-]", "?") + "'";
     }
 
     public HighWaterMarkUpdate toUpdate(

@@ -1,6 +1,7 @@
 package io.coordination.spring.internal.context;
 
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.WarningLimit;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -19,7 +20,7 @@ public final class LimitedNames {
 
     private final String kind;
     private final Set<String> knownNames = ConcurrentHashMap.newKeySet();
-    private volatile boolean full;
+    private final WarningLimit warning = new WarningLimit();
 
     /**
      * Creates an empty set of names.
@@ -31,33 +32,30 @@ public final class LimitedNames {
     }
 
     public String toTagValue(String name) {
-        if (knownNames.contains(name)) {
+        if (knownNames.contains(name) || (knownNames.size() < MAX_NAMES && tryAdd(name))) {
             return name;
         }
-        return full || !add(name) ? OTHER : name;
+        if (warning.once()) {
+            log.warn(
+                    "More than {} {} names are in use: the meters of \"{}\" and of all further names are"
+                            + " reported under \"{}\". Use the name for a category, and the key to identify an"
+                            + " individual item.",
+                    MAX_NAMES,
+                    kind,
+                    LogText.of(name),
+                    OTHER);
+        }
+        return OTHER;
     }
 
-    private boolean add(String name) {
+    private boolean tryAdd(String name) {
         synchronized (knownNames) {
-            if (knownNames.contains(name)) {
-                return true;
-            }
-            if (knownNames.size() < MAX_NAMES) {
-                return knownNames.add(name);
-            }
-            if (full) {
-                return false;
-            }
-            full = true;
+            return (knownNames.size() < MAX_NAMES && knownNames.add(name)) || knownNames.contains(name);
         }
-        log.warn(
-                "More than {} {} names are in use: the meters of \"{}\" and of all further names are"
-                        + " reported under \"{}\". Use the name for a category, and the key to identify an"
-                        + " individual item.",
-                MAX_NAMES,
-                kind,
-                LogText.of(name),
-                OTHER);
-        return false;
+    }
+
+    /** Makes room for another name. */
+    public void remove(String name) {
+        knownNames.remove(name);
     }
 }

@@ -84,10 +84,7 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
         boolean mayRunLate = locked.onStoreFailure() != OnStoreFailure.PROCEED
                 && !ExplicitAttributesReader.of(locked.method(), SchedulerLock.class)
                         .contains("catchUp");
-        return new JobFinder.Job(
-                name,
-                settings.withRunsMissedTick(mayRunLate),
-                !lock.options().minimumHold().isZero());
+        return new JobFinder.Job(name, settings.withRunsMissedTick(mayRunLate), false);
     }
 
     private record UnstartedInvocation(ScheduledMethod scheduled) implements MethodInvocation {
