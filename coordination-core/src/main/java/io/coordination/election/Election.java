@@ -123,11 +123,13 @@ final class Election {
     }
 
     /**
-     * Whether this process should start an election. Without links, it always competes for the lease, because it is not
-     * notified when a leader stops.
+     * Whether this process should start an election. Without a link to the leader, it keeps competing for the lease,
+     * because only the store can tell when that leader stops.
      */
     private boolean isLeaderMissing() {
-        return phase == Phase.FOLLOWER && mayLead && (view.isAlone() || view.leader() == null);
+        return phase == Phase.FOLLOWER
+                && mayLead
+                && (view.isAlone() || view.leader() == null || view.isLeaderOnlyInStore());
     }
 
     private boolean hasLease() {
@@ -149,9 +151,9 @@ final class Election {
 
     private void startElection() {
         ProcessId lateWinner = backoff.winner();
-        if (view.isAlone() || lateWinner != null) {
+        if (view.isAlone() || lateWinner != null || view.leader() != null) {
             backoff.reserve(self, now);
-            acquireLease(lateWinner == null ? "there is no leader and no link" : lateWinner + " is late");
+            acquireLease(lateWinner == null ? "it has no link to a leader" : lateWinner + " is late");
         } else {
             transitionTo(Phase.CANDIDATE, "there is no leader");
             effects.acquireLock();
@@ -221,6 +223,13 @@ final class Election {
         if (isAnswered && isAwaitingProbe && isAcquiringLease()) {
             isAwaitingProbe = false;
             effects.acquireLease(Duration.ofNanos(Math.max(0, backoff.reservedUntil() - now)));
+        }
+    }
+
+    /** Called when the store has reported the holder of the lease that this process waits for. */
+    void onLeaseHeldBy(ProcessId holder, long term) {
+        if (view.updateFromStore(holder, term, now)) {
+            view.broadcastReport(candidacyPriority(), now);
         }
     }
 

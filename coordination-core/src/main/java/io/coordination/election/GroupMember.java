@@ -52,7 +52,6 @@ final class GroupMember implements ElectionEffects {
     private @Nullable RequestedLease lock;
     private @Nullable RequestedLease lease;
     private long nextLeaderPollAt;
-    private long termFromStore;
 
     /** While this leader's work is stopping, the deadline for giving up the lease. */
     private long stopDeadline = Alarm.NEVER;
@@ -72,10 +71,7 @@ final class GroupMember implements ElectionEffects {
         this.stepper = stepper;
         this.listeners = listeners;
         this.observers = observers;
-        this.nextLeaderPollAt =
-                participant.channel() == null || participant.channel().discovers()
-                        ? participant.time().nanos()
-                        : Alarm.NEVER;
+        this.nextLeaderPollAt = participant.time().nanos();
         this.startedAt = participant.time().now().micros() / 1_000;
         this.election = new Election(group, settings, participant.self(), this);
     }
@@ -132,14 +128,8 @@ final class GroupMember implements ElectionEffects {
                     .locks()
                     .status(leaderResource())
                     .map(LockStatus::elsewhere)
-                    .ifPresent(leader -> stepper.act(now -> {
-                        long storeTerm = leader.token().value();
-                        // A previously linked leader is not assumed to be alive just because its lease is still valid
-                        if (storeTerm > election.view.term() || storeTerm == termFromStore) {
-                            termFromStore = storeTerm;
-                            election.view.update(leader.process(), storeTerm, now, now);
-                        }
-                    })));
+                    .ifPresent(holder -> stepper.act(now -> election.at(now)
+                            .onLeaseHeldBy(holder.process(), holder.token().value()))));
         }
     }
 

@@ -39,6 +39,7 @@ final class GroupView {
     private @Nullable ProcessId leader;
     private long term;
     private long lastSeenAt;
+    private long termFromStore;
 
     /** Reports from before this time do not prove that the leader is still alive. */
     private long lostAt = Long.MIN_VALUE;
@@ -116,6 +117,19 @@ final class GroupView {
         lastSeenAt = seenAt;
         reportLeader(now);
         return leader() != null;
+    }
+
+    /** A leader whose link was lost may be dead, so it counts only once it must have renewed its lease since. */
+    boolean updateFromStore(ProcessId holder, long holderTerm, long now) {
+        if (holderTerm <= term && holderTerm != termFromStore && now < previousLeaseEnd() + LEADER_HEARTBEAT_NANOS) {
+            return false;
+        }
+        termFromStore = holderTerm;
+        return update(holder, holderTerm, now, now);
+    }
+
+    boolean isLeaderOnlyInStore() {
+        return leader != null && term == termFromStore && !linked.containsKey(leader);
     }
 
     /** Records that this process is the leader until {@link #recordTermEnd} is called. */
