@@ -3,6 +3,7 @@ package io.coordination.causal;
 import io.coordination.ProcessId;
 import io.coordination.causal.Outbox.Row;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
@@ -208,7 +209,7 @@ final class DurableMessages implements CommittedMessages.Listener {
         try {
             removeHandled();
         } catch (RuntimeException failure) {
-            log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());
+            log.warn("Handled durable messages could not be removed from the outbox: {}", LogText.describe(failure));
         }
     }
 }

@@ -84,10 +84,17 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
      */
     static Envelope unwrap(Published message, Type type) throws MalformedMessageException {
         Body body = message.payload();
-        boolean isPlain = type == Body.class
-                || body.length() < Long.BYTES
-                || body.buffer().getLong() != MAGIC;
+        boolean isPlain = type == Body.class || !hasEnvelope(body);
         return isPlain ? new Envelope(message.id(), body, null) : read(new WireReader(body), message.id());
+    }
+
+    private static boolean hasEnvelope(Body body) {
+        return body.length() > Long.BYTES && body.buffer().getLong() == MAGIC;
+    }
+
+    /** Whether the body is that of a message in the outbox. */
+    static boolean isInOutbox(Body body) {
+        return hasEnvelope(body) && body.buffer().slice().get(Long.BYTES) == DURABLE;
     }
 
     private static Envelope read(WireReader reader, MessageId enclosingId) throws MalformedMessageException {

@@ -9,7 +9,7 @@ import org.slf4j.event.Level;
 /** Logs routine messaging events at DEBUG, and problems at higher levels. */
 final class LoggingMessageObserver implements MessageObserver {
 
-    private static final Logger log = SanitizingLogger.named("io.coordination.causal");
+    static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     private final FailureLog failures = new FailureLog(log);
 
@@ -114,12 +114,6 @@ final class LoggingMessageObserver implements MessageObserver {
                     left.firstUnhandled(),
                     left.lastUnhandled());
         }
-    }
-
-    @Override
-    public void leftEarly() {
-        log.warn("This instance is shutting down before other instances have confirmed its last messages."
-                + " Those instances may miss some of the messages.");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -39,7 +40,7 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
         requireAtLeastOnePayload(unhandledBytes, "unhandledBytes");
         requireAtLeastOnePayload(bufferedBytes, "bufferedBytes");
         if (Objects.requireNonNull(patience, "patience").compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new IllegalArgumentException("patience must be at least 1 s, but was " + patience + ".");
+            throw new IllegalArgumentException("patience must be at least 1 s, but was " + LogText.of(patience) + ".");
         }
     }
 

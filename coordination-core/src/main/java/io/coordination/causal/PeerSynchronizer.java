@@ -10,11 +10,13 @@ import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
 import io.coordination.channel.MemberChange;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Stepper;
 import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Alarm;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -121,9 +123,10 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             case CLOSED -> "This instance is shutting down.";
             case NOT_JOINED ->
                 "This instance has not joined yet, or is catching up with the other instances; waited "
-                        + options.waitAtMost() + ". Publish again later.";
+                        + LogText.of(options.waitAtMost()) + ". Publish again later.";
             default ->
-                "Other instances have not handled this instance's earlier messages; waited " + options.waitAtMost()
+                "Other instances have not handled this instance's earlier messages; waited "
+                        + LogText.of(options.waitAtMost())
                         + ". See /actuator/coordination for the instances that are behind, and"
                         + " coordination.messages.window.";
         };
@@ -197,12 +200,14 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         List<Publication> unsent = stepper.take(now -> publications.close());
         stepper.act(now -> unsent.forEach(this::failDeferred));
         CompletableFuture<MessageId> delivered = stepper.take(now -> publications.whenAllDelivered());
-        boolean isAwaitingDelivery = stepper.take(now -> publications.isAwaitingDelivery());
-        Duration timeout = isAwaitingDelivery || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
-                ? shutdownTimeout
-                : SHORT_SHUTDOWN_TIMEOUT;
-        boolean isUnconfirmed = delivered != null && !Futures.await(delivered, timeout) && isAwaitingDelivery;
-        if (isUnconfirmed || unsent.stream().anyMatch(Publication::isAwaited)) {
+        if (delivered != null) {
+            awaitDelivery(delivered);
+        }
+        List<ProcessId> affected = stepper.take(now -> publications.findAffectedByShutdown());
+        if (!affected.isEmpty() || unsent.stream().anyMatch(Publication::isPerishable)) {
+            LoggingMessageObserver.log.warn(
+                    "This instance is shutting down before {} have confirmed its last messages. Any of them that still runs may miss those messages.",
+                    affected.isEmpty() ? "other instances" : "the instances " + affected);
             observers.tell(MessageObserver::leftEarly);
         }
         stepper.act(now -> {
@@ -221,6 +226,18 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
                             publication -> fail(publication, "will not be confirmed: this instance is shutting down."));
         });
         stepper.close();
+    }
+
+    /** The timeout for a process without a link counts from the loss of that link, because it may have been killed. */
+    private void awaitDelivery(CompletableFuture<MessageId> delivered) {
+        Duration remaining = shutdownTimeout;
+        boolean isDone;
+        do {
+            isDone = Futures.await(delivered, Collections.min(List.of(remaining, SHORT_SHUTDOWN_TIMEOUT)));
+            remaining = remaining.minus(SHORT_SHUTDOWN_TIMEOUT);
+        } while (!isDone
+                && remaining.compareTo(Duration.ZERO) > 0
+                && stepper.take(now -> publications.isAwaitingDelivery(now - shutdownTimeout.toNanos())));
     }
 
     private void failDeferred(Publication deferred) {

@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.ProcessId;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.channel.Body;
 import io.coordination.time.Alarm;
@@ -32,6 +33,9 @@ final class PublicationQueue {
 
     /** The number of the last local message with a nonzero confirmation timeout. */
     private long lastAwaited;
+
+    /** Likewise, but not counting the messages that the outbox keeps. */
+    private long lastPerishable;
 
     private int deferredCount;
     private long deferredBytes;
@@ -113,6 +117,7 @@ final class PublicationQueue {
         publication.markPublished(id);
         if (publication.isAwaited()) {
             lastAwaited = id.number();
+            lastPerishable = publication.isPerishable() ? id.number() : lastPerishable;
         }
         if (!publication.isConfirmed) {
             publication.deadline = now + publication.options.confirmWithin().toNanos();
@@ -156,9 +161,18 @@ final class PublicationQueue {
         return expired;
     }
 
-    /** Whether a local message with a nonzero confirmation timeout has not yet been delivered to all processes. */
-    boolean isAwaitingDelivery() {
-        return broadcast.processes.deliveredByAll(broadcast.processes.ownLog) < lastAwaited;
+    /** Whether a process that has had a link since the given time lacks a message with a nonzero confirmation timeout. */
+    boolean isAwaitingDelivery(long linkedSince) {
+        return broadcast.processes.remotes.values().stream()
+                .filter(remote -> remote.isConfirmationRequired() && (remote.linked || remote.unlinkedAt > linkedSince))
+                .anyMatch(remote -> remote.ownProgress().delivered() < lastAwaited);
+    }
+
+    /** Returns the processes that may lack such a message, and cannot get it from the outbox. */
+    List<ProcessId> findAffectedByShutdown() {
+        return broadcast.processes.deliveredByAll(broadcast.processes.ownLog) < lastPerishable
+                ? broadcast.processes.unconfirmedProcesses(lastPerishable)
+                : List.of();
     }
 
     /**
@@ -239,6 +253,10 @@ final class PublicationQueue {
 
         boolean isAwaited() {
             return !options.confirmWithin().isZero();
+        }
+
+        boolean isPerishable() {
+            return isAwaited() && !Envelope.isInOutbox(payload);
         }
 
         private Headers headers() {

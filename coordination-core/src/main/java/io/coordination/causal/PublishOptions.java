@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.LogText;
 import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.Collections;
@@ -69,7 +70,7 @@ public record PublishOptions(
 
     private static void requireNotNegative(Duration value, String name) {
         if (Objects.requireNonNull(value, name).isNegative()) {
-            throw new IllegalArgumentException(name + " must not be negative, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must not be negative, but was " + LogText.of(value) + ".");
         }
     }
 }

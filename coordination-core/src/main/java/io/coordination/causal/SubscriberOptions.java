@@ -1,5 +1,6 @@
 package io.coordination.causal;
 
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Objects;
@@ -87,7 +88,7 @@ public record SubscriberOptions(
 
     private static void requirePositive(Duration value, String name) {
         if (Objects.requireNonNull(value, name).isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be positive, but was " + LogText.of(value) + ".");
         }
     }
 }

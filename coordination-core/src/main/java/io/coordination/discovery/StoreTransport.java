@@ -8,6 +8,7 @@ import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
 import io.coordination.runtime.EffectQueue;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Stepper;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -275,7 +276,7 @@ final class StoreTransport implements Transport {
 
     private void onStoreFailure(RuntimeException failure) {
         stepper.act(now -> List.copyOf(pipes.values())
-                .forEach(pipe -> pipe.end("the store cannot deliver messages: " + failure.getMessage())));
+                .forEach(pipe -> pipe.end("the store cannot deliver messages: " + LogText.describe(failure))));
     }
 
     private final class StorePipe implements Pipe {

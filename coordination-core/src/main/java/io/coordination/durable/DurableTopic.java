@@ -5,7 +5,9 @@ import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.Retention.Registration;
 import io.coordination.durable.internal.TopicScanner;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.SerialTask;
+import io.coordination.runtime.internal.WarningLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,8 @@ final class DurableTopic {
     private final LogLinks links;
     private final SerialTask sequenceTask;
     private final SerialTask deleteTask;
+
+    private final WarningLimit deletionWarning = new WarningLimit();
 
     private volatile boolean isRegistered;
 
@@ -227,13 +231,15 @@ final class DurableTopic {
                 .mapToLong(Cursor::position)
                 .max()
                 .orElse(0);
-        if (hasMessagesWithoutListener && start > 0) {
+        if (hasMessagesWithoutListener
+                && start > 0
+                && deletionWarning.every(Duration.ofDays(1), context.time().nanos())) {
             log.warn(
                     "Messages of the durable topic \"{}\" are deleted unhandled, because no listener"
                             + " was registered for it within {}. Start an instance with a listener, or raise"
-                            + " coordination.messages.retention.",
+                            + " coordination.messages.retention. This is logged once a day.",
                     name,
-                    context.retention());
+                    LogText.of(context.retention()));
         }
         return Math.max(start, snapshot.start());
     }

@@ -248,6 +248,7 @@ final class ListenerInvoker<T> {
     /** Reports a failed attempt, and returns whether any attempts remain. */
     boolean reportFailure(LogEntry entry, int attempt, long startNanos, Throwable cause) {
         Duration duration = elapsedSince(startNanos);
+        warnings.hasFailed = true;
         failures.at(Level.WARN, "Failures of the listener " + name.name(), cause).log(
                 "{} failed to handle {} (attempt {}, after {}): {}",
                 name.name(),

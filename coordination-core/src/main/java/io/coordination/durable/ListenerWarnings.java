@@ -23,6 +23,9 @@ final class ListenerWarnings {
 
     private long warnAt;
 
+    /** Whether a call has failed on this instance since then. Set by any thread. */
+    volatile boolean hasFailed;
+
     ListenerWarnings(ListenerName name, String node) {
         this.name = name;
         this.node = node;
@@ -36,14 +39,17 @@ final class ListenerWarnings {
         }
         if (pause != null || handledPosition(progress) >= Math.min(awaitedPosition, progress.head())) {
             awaitedPosition = progress.head();
+            hasFailed = false;
             warnAt = progress.now() + MAX_LAG_MICROS;
         } else if (progress.now() >= warnAt) {
             warnAt = progress.now() + REPEAT_AFTER_MICROS;
             log.warn(
-                    "The listener \"{}\" of the topic \"{}\" is more than a minute behind. Check whether it fails, hangs, is"
-                            + " too slow, or waits for connections of a full pool.",
+                    "The listener \"{}\" of the topic \"{}\" is more than a minute behind. {}",
                     name.name(),
-                    name.topic());
+                    name.topic(),
+                    hasFailed
+                            ? "Its calls have failed, as logged above. Correct the cause of those failures."
+                            : "Unless another instance logs its failures, it hangs, is too slow, or waits for connections of a full pool.");
         }
     }
 

@@ -3,6 +3,7 @@ package io.coordination.durable;
 import io.coordination.channel.Channel;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.internal.WaiverExchange;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
@@ -205,7 +206,7 @@ final class LocalTopics {
         } catch (RuntimeException failure) {
             log.warn(
                     "The listeners of durable topics will start as soon as the database is available: {}",
-                    failure.toString());
+                    LogText.describe(failure));
         }
         heartbeatTask.request();
     }

@@ -111,8 +111,8 @@ public record GroupSettings(
 
     private static void requireBetween(String name, Duration value, Duration min, Duration max) {
         if (Objects.requireNonNull(value, name).compareTo(min) < 0 || value.compareTo(max) > 0) {
-            throw new IllegalArgumentException(
-                    name + " must be from " + min + " to " + max + ", but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be from " + LogText.of(min) + " to " + LogText.of(max)
+                    + ", but was " + LogText.of(value) + ".");
         }
     }
 }

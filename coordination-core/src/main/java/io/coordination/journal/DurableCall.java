@@ -11,6 +11,7 @@ import io.coordination.operation.Rollback;
 import io.coordination.operation.RollbackContext;
 import io.coordination.operation.internal.CommittingCall;
 import io.coordination.operation.internal.CommittingCall.Commit;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
 import java.util.List;
@@ -310,7 +311,7 @@ final class DurableCall implements JournaledInterceptor {
             log.warn(
                     "The journal has not recorded that {} needs no rollback. This instance keeps trying, but until then a recovery may undo it: {}",
                     call.id(),
-                    failure.toString());
+                    LogText.describe(failure));
         }
     }
 

@@ -42,8 +42,8 @@ final class RollbackWatchdog implements AutoCloseable {
         this.context = context;
         this.owner = owner;
         this.step = step;
-        String problem =
-                "The rollback of \"" + step.name() + "\" did not finish within " + step.rollbackTimeout() + ".";
+        String problem = "The rollback of \"" + step.name() + "\" did not finish within "
+                + LogText.of(step.rollbackTimeout()) + ".";
         this.timeout = context.schedule(step.rollbackTimeout(), () -> onTimeout.accept(runningBody, problem));
         this.deadlockCheck = context.schedule(DEADLOCK_CHECK_DELAY, this::checkForDeadlock);
     }

@@ -6,6 +6,7 @@ import io.coordination.lock.internal.FenceableLease;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.Mutex;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -46,7 +47,7 @@ final class BlockedHolders implements LongWaits {
 
     private final LongWaits suspected = new SuspectedWaits();
 
-    private final WarningRateLimiter warnings;
+    private final WarningLimit warnings = new WarningLimit();
     private final TimeSource time;
     private final Function<Resource, @Nullable Grant> grantLookup;
     private final Alarm alarm;
@@ -86,7 +87,7 @@ final class BlockedHolders implements LongWaits {
      */
     BlockedHolders(TimeSource time, Scheduler scheduler, Function<Resource, @Nullable Grant> grantLookup) {
         this.time = time;
-        this.warnings = new WarningRateLimiter(time);
+
         this.grantLookup = grantLookup;
         this.alarm = new Alarm(scheduler, this::checkLongWaits);
     }
@@ -208,7 +209,7 @@ final class BlockedHolders implements LongWaits {
     }
 
     private void warn(Deadlock deadlock) {
-        log.atLevel(warnings.tryAcquire() ? Level.WARN : Level.DEBUG)
+        log.atLevel(warnings.inBurst(time.nanos()) ? Level.WARN : Level.DEBUG)
                 .log(
                         "These threads may be in a deadlock: {}. They keep waiting, because a lease from acquire may have been passed to another thread. If it has not, take the locks in one call or in the same order everywhere. With run, call or lease.enter(), such a deadlock is broken.",
                         deadlock);

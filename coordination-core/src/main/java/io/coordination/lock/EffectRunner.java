@@ -3,6 +3,7 @@ package io.coordination.lock;
 import io.coordination.lock.internal.PermanentFailure;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -27,8 +28,8 @@ final class EffectRunner {
     private final Observers<LockObserver> observers;
     private final LockCounters counters;
     private final TimeSource time;
-    private final WarningRateLimiter riskWarnings;
-    private final WarningRateLimiter deadlockWarnings;
+    private final WarningLimit riskWarnings = new WarningLimit();
+    private final WarningLimit deadlockWarnings = new WarningLimit();
     private final Function<Resource, Stripe> stripeResolver;
 
     EffectRunner(
@@ -37,8 +38,6 @@ final class EffectRunner {
             LockCounters counters,
             Function<Resource, Stripe> stripeResolver,
             TimeSource time) {
-        this.riskWarnings = new WarningRateLimiter(time);
-        this.deadlockWarnings = new WarningRateLimiter(time);
         this.store = store;
         this.time = time;
         this.observers = new Observers<>(observers);
@@ -163,7 +162,7 @@ final class EffectRunner {
         log.debug("Lock {} was not granted to {}: {}", waiter.resource, waiter.holder, refusal);
         if (refusal.deadlock() != null) {
             // Log the cycle, because tryAcquire and skipped calls throw no exception that would show it
-            log.atLevel(deadlockWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
+            log.atLevel(deadlockWarnings.inBurst(time.nanos()) ? Level.WARN : Level.DEBUG)
                     .log("{}", refusal.toMessage(waiter.resource, elapsedBetween(waiter.startedAt, at)));
             observers.tell(observer -> observer.onDeadlock(waiter.resource));
         }
@@ -188,7 +187,7 @@ final class EffectRunner {
         long now = time.nanos();
         boolean isNew = now >= grant.nextRiskWarningAt;
         grant.nextRiskWarningAt = now + grant.holdOptions().lease().toNanos();
-        log.atLevel(isNew && riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
+        log.atLevel(isNew && riskWarnings.inBurst(time.nanos()) ? Level.WARN : Level.DEBUG)
                 .log(
                         "The lease on {} with token {} is at risk: its renewal {}."
                                 + " The renewal is retried until the deadline.{}",
@@ -210,7 +209,7 @@ final class EffectRunner {
     }
 
     private void warnHoldUnconfirmed(Grant grant) {
-        log.atLevel(riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
+        log.atLevel(riskWarnings.inBurst(time.nanos()) ? Level.WARN : Level.DEBUG)
                 .log(
                         "The store did not confirm the minimum hold of {} before its lease expired. Another instance may take the lock"
                                 + " early. Check the connection to the store.",

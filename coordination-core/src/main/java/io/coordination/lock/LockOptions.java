@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ public record LockOptions(
     public LockOptions {
         requirePositive("lease", lease);
         if (lease.compareTo(MIN_LEASE) < 0) {
-            throw new IllegalArgumentException("lease must be at least 1 ms, but was " + lease + ".");
+            throw new IllegalArgumentException("lease must be at least 1 ms, but was " + LogText.of(lease) + ".");
         }
         requirePositive("retryInterval", retryInterval);
         requirePositive("maximumHold", maximumHold);
@@ -63,13 +64,14 @@ public record LockOptions(
         if (waitAtMost != null) {
             requireWithinMaximum("waitAtMost", waitAtMost);
             if (waitAtMost.isNegative()) {
-                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + waitAtMost
+                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + LogText.of(waitAtMost)
                         + ". Zero tries once; null means retryInterval times maxRetries.");
             }
         }
         requireWithinMaximum("minimumHold", minimumHold);
         if (minimumHold.isNegative()) {
-            throw new IllegalArgumentException("minimumHold must not be negative, but was " + minimumHold + ".");
+            throw new IllegalArgumentException(
+                    "minimumHold must not be negative, but was " + LogText.of(minimumHold) + ".");
         }
         if (maxRetries < 0) {
             throw new IllegalArgumentException("maxRetries must not be negative, but was " + maxRetries + ".");
@@ -199,14 +201,14 @@ public record LockOptions(
     private static void requirePositive(String name, Duration value) {
         requireWithinMaximum(name, value);
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be positive, but was " + LogText.of(value) + ".");
         }
     }
 
     private static void requireWithinMaximum(String name, Duration value) {
         Objects.requireNonNull(value, name);
         if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(name + " must be at most 365 days, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be at most 365 days, but was " + LogText.of(value) + ".");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.internal.PermanentFailure;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,8 @@ record Refusal(
             return notAcquired + ", and nothing is held. " + cause.getMessage();
         }
         if (bottleneck != null) {
-            return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;
+            return notAcquired + " within " + waited.toMillis() + " ms"
+                    + (holder == null ? ", and nothing is held. " : ": held by " + holder + ". ") + bottleneck;
         }
         return switch (reason) {
             case BUSY ->
@@ -61,7 +63,8 @@ record Refusal(
                                 ? " The call is configured not to wait."
                                 : " Raise wait-at-most, shorten the work done under the lock, or handle this exception.");
             case STORE_UNAVAILABLE ->
-                notAcquired + " within " + waited.toMillis() + " ms: the store did not answer (" + cause
+                notAcquired + " within " + waited.toMillis() + " ms: the request to the store failed ("
+                        + (cause == null ? "no answer" : LogText.describe(cause))
                         + "). Nothing is held. Retry; if it keeps failing, check the store.";
             case FULL ->
                 notAcquired + ": this instance has reached its limit of waiters or resources."

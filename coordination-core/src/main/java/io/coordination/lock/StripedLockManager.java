@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -315,7 +316,12 @@ final class StripedLockManager implements DistributedLockManager {
                 cancelWait(waiter);
                 return entered;
             }
-            LeaseHandle lease = toLeaseOrThrow(waiter, awaitOutcome(waiter));
+            WaitOutcome outcome = awaitOutcome(waiter);
+            if (outcome instanceof Refusal refusal && waitsForOwnLease(waiter)) {
+                outcome = refusal.withBottleneck("This thread has acquired it before, and has not closed that lease."
+                        + " Use that lease, or make the lock reentrant with run, call or Lease.enter().");
+            }
+            LeaseHandle lease = toLeaseOrThrow(waiter, outcome);
             lease.assignToCallingThread();
             return lease;
         } catch (InterruptedException interrupted) {
@@ -324,6 +330,14 @@ final class StripedLockManager implements DistributedLockManager {
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException("A wait must not complete exceptionally", unexpected);
         }
+    }
+
+    private boolean waitsForOwnLease(Waiter waiter) {
+        Grant held = stripe(waiter.resource).read(waiter.resource, ResourceLock::held);
+        return held != null
+                && held.isFrameless
+                && !held.hasEnded()
+                && Objects.equals(held.waiter.thread, waiter.thread);
     }
 
     @SuppressWarnings("try") // the registration variable exists only to be closed

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Objects;
@@ -163,8 +164,8 @@ public record OperationOptions(
 
     static void requirePositive(String option, @Nullable Duration value) {
         if (value != null && (value.isNegative() || value.isZero() || value.compareTo(LONGEST) > 0)) {
-            throw new IllegalArgumentException(
-                    option + " must be positive and at most " + LONGEST.toDays() + " days, but was " + value + ".");
+            throw new IllegalArgumentException(option + " must be positive and at most " + LONGEST.toDays()
+                    + " days, but was " + LogText.of(value) + ".");
         }
     }
 
@@ -172,7 +173,7 @@ public record OperationOptions(
         Objects.requireNonNull(value, option);
         if (value.isNegative() || value.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException(option + " must not be negative or longer than " + LONGEST.toDays()
-                    + " days, but was " + value + ".");
+                    + " days, but was " + LogText.of(value) + ".");
         }
     }
 

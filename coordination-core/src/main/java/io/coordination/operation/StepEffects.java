@@ -134,7 +134,7 @@ final class StepEffects implements LifecycleEffects {
                 rollback == null ? "The operation" : "The rollback of",
                 LogText.of(task.id),
                 call.name(),
-                task.options.cancelGrace(),
+                LogText.of(task.options.cancelGrace()),
                 stack == null
                         ? "its method has returned, but the returned stage has not completed, or work"
                                 + " that it started has not finished"
@@ -195,7 +195,7 @@ final class StepEffects implements LifecycleEffects {
         log.warn(
                 "No progress in {} for {} although {} operations are queued. Running: {}",
                 targets.lifecycle.scheduler.registry.rules.executorName(),
-                since,
+                LogText.of(since),
                 targets.lifecycle.scheduler.registry.queuedCount,
                 running);
         targets.observers.add(observer -> observer.stalled(since, running));

@@ -1,6 +1,7 @@
 package io.coordination.peer;
 
 import io.coordination.Internal;
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -76,7 +77,7 @@ public record PeerGroup(
     private static void requireValidDuration(String name, Duration value) {
         if (Objects.requireNonNull(value, name).isNegative() || value.isZero() || value.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException(name + " must be positive and at most " + MAX_DURATION.toHours()
-                    + " hours, but was " + value + ".");
+                    + " hours, but was " + LogText.of(value) + ".");
         }
     }
 }

@@ -5,6 +5,7 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
+import io.coordination.runtime.LogText;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -166,7 +167,7 @@ public final class PeerLeaseStoreBuilder {
                     + new TreeSet<>(previous) + " to " + group.voters() + " adds " + added.size() + " " + added
                     + " and removes " + removed.size() + " " + removed
                     + ". Roll out one change after another, each to all instances; or stop all instances for "
-                    + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
+                    + LogText.of(group.longestGrant()) + " and leave coordination.peers.previous-members empty.");
         }
     }
 }

@@ -10,6 +10,7 @@ import io.coordination.peer.PeerMessage.Read;
 import io.coordination.peer.PeerMessage.Stale;
 import io.coordination.peer.PeerMessage.Standing;
 import io.coordination.peer.PeerMessage.State;
+import io.coordination.runtime.LogText;
 import io.coordination.time.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,8 +99,9 @@ final class Voter {
             return "the request carries a ticket of " + request.ticket().owner() + ". Please report this as a bug.";
         }
         if (request.lease().toNanos() > context.times().longestGrant()) {
-            return "the requested lease of " + request.lease() + " exceeds the maximum of "
-                    + context.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
+            return "the requested lease of " + LogText.of(request.lease()) + " exceeds the maximum of "
+                    + LogText.of(context.group().longestGrant())
+                    + ". Set the same coordination.peers.grant on all instances.";
         }
         return context.group().workersMayAsk() || context.group().isVoter(from.nodeId())
                 ? null

@@ -44,7 +44,7 @@ public final class Outage {
         long waited = now - failingSince.accumulateAndGet(now, Math::min);
         if (waited >= WARNING_DELAY_NANOS) {
             isReported = true;
-            OutageLog.OF_PROCESS.onFailure(log, workDescription, storeName, waited, failure.toString());
+            OutageLog.OF_PROCESS.onFailure(log, workDescription, storeName, waited, LogText.describe(failure));
         }
         log.debug("{} failed to use the {}", workDescription, storeName, failure);
     }

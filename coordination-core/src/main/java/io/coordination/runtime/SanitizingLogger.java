@@ -1,6 +1,7 @@
 package io.coordination.runtime;
 
 import io.coordination.Internal;
+import java.time.Duration;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +60,9 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
     }
 
     private static Object sanitize(Object argument) {
+        if (argument instanceof Duration duration) {
+            return LogText.of(duration);
+        }
         String text = MessageFormatter.basicArrayFormat("{}", new Object[] {argument});
         String safe = LogText.of(text);
         return safe.equals(text) ? argument : safe;

@@ -1,5 +1,6 @@
 package io.coordination.state;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -96,8 +97,9 @@ final class DefinitionValidator {
                     ? 1
                     : other.after().compareTo(duration);
             if ((order == 0 && i < index) || (order < 0 && !other.isInternal())) {
-                problems.add("from " + state + ", the timeout after " + duration
-                        + " never happens, because the timeout after " + other.after()
+                problems.add("from " + state + ", the timeout after " + LogText.of(duration)
+                        + " never happens, because the timeout after "
+                        + LogText.of(Objects.requireNonNull(other.after()))
                         + " comes first and has no conditions.");
                 return;
             }

@@ -236,7 +236,7 @@ final class SharedState<S, E> {
 
     private SharedStateException aboutToChange(Pending pending) {
         return new SharedStateException("Another instance is about to change " + name() + " to "
-                + LogText.of(pending.to()) + ", and has " + pending.left() + " left. Try again later.");
+                + LogText.of(pending.to()) + ", and has " + LogText.of(pending.left()) + " left. Try again later.");
     }
 
     private WriteOutcome beginWithMarker(SharedState<S, E> markerRow, StoredState next) {

@@ -2,6 +2,7 @@ package io.coordination.state;
 
 import io.coordination.Internal;
 import io.coordination.Transactions;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
@@ -154,7 +155,8 @@ public final class StateManagers implements AutoCloseable {
         /** Sets how long a request waits for earlier requests before it is rejected. The default is 30 s. */
         public Builder waitAtMost(Duration value) {
             if (Objects.requireNonNull(value, "waitAtMost").isNegative()) {
-                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + value + ".");
+                throw new IllegalArgumentException(
+                        "waitAtMost must not be negative, but was " + LogText.of(value) + ".");
             }
             waitAtMost = value;
             return this;

@@ -112,7 +112,7 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
                 .toList();
         if (remaining.isEmpty()) {
             throw new SharedStateException(
-                    subjectOf(timeout) + " after " + timeout.elapsed() + " is not in the definition of this"
+                    subjectOf(timeout) + " after " + LogText.of(timeout.elapsed()) + " is not in the definition of this"
                             + " instance. That is expected during an update. If you have removed it, discard the dead letter.");
         }
         return remaining.stream()

@@ -1,5 +1,6 @@
 package io.coordination.state;
 
+import io.coordination.runtime.LogText;
 import io.coordination.state.Transition.Action;
 import io.coordination.state.Transition.Condition;
 import io.coordination.state.Transition.Recovery;
@@ -60,7 +61,8 @@ public final class TransitionBuilder<S, E> {
                 || duration.isZero()
                 || duration.compareTo(DueTime.MAX_DELAY) > 0) {
             throw new IllegalArgumentException(
-                    "The timeout of a state must be longer than zero and at most 100 years, but was " + duration + ".");
+                    "The timeout of a state must be longer than zero and at most 100 years, but was "
+                            + LogText.of(duration) + ".");
         }
         delay = duration;
         return this;
@@ -97,7 +99,7 @@ public final class TransitionBuilder<S, E> {
     public TransitionBuilder<S, E> within(Duration value) {
         if (Objects.requireNonNull(value, "timeout").isNegative() || value.isZero()) {
             throw new IllegalArgumentException(
-                    "The timeout of a transition must be longer than zero, but was " + value + ".");
+                    "The timeout of a transition must be longer than zero, but was " + LogText.of(value) + ".");
         }
         timeout = value;
         return this;
@@ -121,7 +123,8 @@ public final class TransitionBuilder<S, E> {
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
         if (Objects.requireNonNull(after, "after").isNegative() || after.isZero()) {
-            throw new IllegalArgumentException("The recovery timeout must be positive, but was " + after + ".");
+            throw new IllegalArgumentException(
+                    "The recovery timeout must be positive, but was " + LogText.of(after) + ".");
         }
         recovery = new Recovery<>(after, Objects.requireNonNull(work, "work"));
         return this;

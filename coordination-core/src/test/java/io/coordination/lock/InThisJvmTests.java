@@ -247,7 +247,7 @@ class InThisJvmTests {
 
     @Test
     void refusalNamesHolderAndRemedy() throws Exception {
-        Lease held = locks.acquire(SEAT);
+        Lease held = locks.acquireAsync(SEAT).get();
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ofMillis(20))))
                 .withMessageContaining("\"seat\" [A-12]")

@@ -3,6 +3,7 @@ package io.coordination.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class PeerGroupTests {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new PeerGroup(List.of("a"), invalid, Duration.ofSeconds(1), true))
                     .withMessageContaining("longestGrant")
-                    .withMessageContaining(invalid.toString());
+                    .withMessageContaining(LogText.of(invalid));
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new PeerGroup(List.of("a"), Duration.ofSeconds(1), invalid, true))
                     .withMessageContaining("maxClockDifference");

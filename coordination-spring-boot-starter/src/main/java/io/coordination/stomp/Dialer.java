@@ -116,7 +116,7 @@ final class Dialer {
                     + " the certificate contains this host name, and that the port uses TLS.";
         } else if (failure instanceof ConnectException) {
             return "nothing is listening at " + hostAndPort
-                    + ": check that the instance is running, and check its coordination.peers.port.";
+                    + ", so the instance has stopped, has not started yet, or has another address.";
         }
         return address + " did not respond like a hub: " + detail
                 + ". Check that the port is the coordination.peers.port of an instance, and whether it expects"

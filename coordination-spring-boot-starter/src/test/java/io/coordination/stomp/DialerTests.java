@@ -268,7 +268,7 @@ class DialerTests {
         }
         assertThat(dial(URI.create("ws://localhost:" + freePort)).closeReason())
                 .contains("nothing is listening at localhost:" + freePort)
-                .contains("check that the instance is running");
+                .contains("the instance has stopped");
         assertThat(dial(URI.create("ws://no-such-host.invalid:7000")).closeReason())
                 .contains("there is no host named no-such-host.invalid");
     }

@@ -3,6 +3,7 @@ package io.coordination.runtime.internal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /** Lets a warning pass once, or once in an interval. Each key counts separately. Thread-safe. */
 public final class WarningLimit {
@@ -34,6 +35,11 @@ public final class WarningLimit {
         return last == null
                 ? isUnused(key) && warnedAt.putIfAbsent(key, nowNanos) == null
                 : nowNanos - last >= interval.toNanos() && warnedAt.replace(key, last, nowNanos);
+    }
+
+    /** Lets at most ten warnings pass in ten seconds, because many stack traces would delay the work that logs them. */
+    public boolean inBurst(long nowNanos) {
+        return IntStream.range(0, 10).anyMatch(slot -> every(Duration.ofSeconds(10), nowNanos, slot));
     }
 
     /** Lets the warning without a key pass again, because its problem has ended. Returns whether it had passed. */

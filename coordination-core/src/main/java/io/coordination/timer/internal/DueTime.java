@@ -1,5 +1,6 @@
 package io.coordination.timer.internal;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +28,8 @@ public sealed interface DueTime {
 
     static After after(@Nullable Duration delay) {
         if (delay == null || delay.isNegative() || delay.compareTo(MAX_DELAY) > 0) {
-            throw new IllegalArgumentException(
-                    "The delay of a timer must be between zero and 100 years, but was " + delay + ".");
+            throw new IllegalArgumentException("The delay of a timer must be between zero and 100 years, but was "
+                    + (delay == null ? null : LogText.of(delay)) + ".");
         }
         return new After(roundUp(delay));
     }

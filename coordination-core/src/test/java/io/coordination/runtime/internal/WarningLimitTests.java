@@ -28,4 +28,13 @@ class WarningLimitTests {
         assertThat(IntStream.range(-5, 20).filter(now -> limit.every(Duration.ofNanos(10), now)))
                 .containsExactly(-5, 5, 15);
     }
+
+    @Test
+    void burstHasTenWarningsInEachPeriod() {
+        WarningLimit burst = new WarningLimit();
+        for (long seconds : new long[] {0, 10}) {
+            assertThat(IntStream.range(0, 1_000).filter(attempt -> burst.inBurst(seconds * 1_000_000_000)))
+                    .hasSize(10);
+        }
+    }
 }

@@ -13,6 +13,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.peer.PeerState;
+import io.coordination.runtime.LogText;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.link.TooOldInstances;
 import io.coordination.spring.internal.properties.ConfigurationAdvice;
@@ -202,7 +203,7 @@ public record Diagnosis(
                         Status.DOWN,
                         "The store does not answer the calls of " + node.id() + ".",
                         "Check the server and the connection pool. Until the store answers, no lock is granted and held leases may expire.",
-                        failure.toString()));
+                        LogText.describe(failure)));
     }
 
     private Stream<Finding> votingProblems() {

@@ -12,6 +12,7 @@ import io.coordination.lock.WakeUps;
 import io.coordination.lock.internal.FencingListener;
 import io.coordination.lock.internal.WaitTracer;
 import io.coordination.peer.PeerLeaseStore;
+import io.coordination.runtime.LogText;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.adapter.SideBySide;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Locks;
@@ -93,9 +94,9 @@ public final class CoordinationAutoConfiguration {
             Throwable problem = failure == null ? store.problem() : failure;
             if (problem != null) {
                 log.warn(
-                        "The store {} does not respond, and no lock is granted until it does: {}",
+                        "The store {} cannot be used, so no lock is granted for now: {}",
                         provider.name(),
-                        problem.toString());
+                        LogText.describe(problem));
             } else if (warning != null) {
                 log.warn(warning);
             }

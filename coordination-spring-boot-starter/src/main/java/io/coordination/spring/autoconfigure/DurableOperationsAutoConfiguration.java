@@ -12,6 +12,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationObserver;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
@@ -175,8 +176,8 @@ public final class DurableOperationsAutoConfiguration {
                         .initializer(databases.forApplication())
                         .require(databases.tables(Feature.OPERATION), journal::check)
                         .ifPresent(failure -> log.warn(
-                                "The database does not respond. Durable operations cannot begin until it does: {}",
-                                failure.toString()));
+                                "The database is unavailable, so durable operations cannot begin for now: {}",
+                                LogText.describe(failure)));
             } catch (InvalidConfigurationPropertyValueException unusable) {
                 journal.close();
                 throw unusable;

@@ -5,6 +5,7 @@ import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.lock.DistributedLockManager;
+import io.coordination.runtime.LogText;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.internal.link.ExpectedUse;
 import io.coordination.spring.internal.link.LocalInstance;
@@ -87,8 +88,8 @@ public final class JdbcOutboxAutoConfiguration {
                 .initializer(table.target())
                 .require(databases.tables(Feature.OUTBOX), outbox::owners)
                 .ifPresent(failure -> log.warn(
-                        "The database does not respond. Durable messages cannot be published until it does: {}",
-                        failure.toString()));
+                        "The database is unavailable, so durable messages cannot be published for now: {}",
+                        LogText.describe(failure)));
 
         return outbox;
     }

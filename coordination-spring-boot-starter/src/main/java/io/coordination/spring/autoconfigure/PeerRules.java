@@ -104,7 +104,7 @@ final class PeerRules {
                     "node-id",
                     "\"" + nodeId + "\" is not a key of coordination.peers.members, which contains " + keys
                             + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for"
-                            + " an instance without a vote." + environmentVariableHint(nodeId));
+                            + " an instance without a vote." + hint(nodeId));
         }
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
@@ -113,7 +113,10 @@ final class PeerRules {
         }
     }
 
-    private String environmentVariableHint(String nodeId) {
+    private String hint(String nodeId) {
+        if (peers.members().containsKey("0")) {
+            return " The members are a map, and not a list. Write coordination.peers.members.box-a=ws://a:8090 for the instance with coordination.node-id=box-a.";
+        }
         return peers.members().containsKey(nodeId.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
                 ? " This node id cannot be expressed in the name of an environment variable: list the"
                         + " members in a configuration file or in SPRING_APPLICATION_JSON."

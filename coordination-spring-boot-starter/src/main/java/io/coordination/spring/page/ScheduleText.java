@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.Month;
@@ -11,7 +12,6 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,7 @@ final class ScheduleText {
     private static String describe(String schedule) {
         Matcher interval = INTERVAL.matcher(schedule);
         if (interval.matches()) {
-            String length = exactly(Duration.parse(interval.group(2)));
+            String length = LogText.of(Duration.parse(interval.group(2)));
             return interval.group(1).equals("fixedRate") ? "every " + length : length + " after each run";
         }
         Matcher cron = CRON.matcher(schedule);
@@ -55,17 +55,6 @@ final class ScheduleText {
         String expression = cron.group(1).toUpperCase(Locale.ROOT).replace('?', '*');
         String words = describeCron(MACROS.getOrDefault(expression, expression));
         return words == null ? schedule : words + Objects.toString(cron.group(2), "");
-    }
-
-    private static String exactly(Duration length) {
-        return Stream.of(
-                        length.toDays() + " d",
-                        length.toHoursPart() + " h",
-                        length.toMinutesPart() + " min",
-                        length.toSecondsPart() + " s",
-                        length.toMillisPart() + " ms")
-                .filter(part -> !part.startsWith("0"))
-                .collect(Collectors.joining(" "));
     }
 
     private static @Nullable String describeCron(String expression) {

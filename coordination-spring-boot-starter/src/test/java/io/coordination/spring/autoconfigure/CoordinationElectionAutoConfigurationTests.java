@@ -266,8 +266,8 @@ class CoordinationElectionAutoConfigurationTests {
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("priority must be from -1000 to 1000")
-                        .hasMessageContaining("lease must be from PT0.5S")
-                        .hasMessageContaining("window must be from PT0.01S"));
+                        .hasMessageContaining("lease must be from 500 ms")
+                        .hasMessageContaining("window must be from 10 ms"));
     }
 
     static class InvalidLeaderMethods {

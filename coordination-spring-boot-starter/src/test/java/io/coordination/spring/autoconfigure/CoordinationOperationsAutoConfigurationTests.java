@@ -329,7 +329,7 @@ class CoordinationOperationsAutoConfigurationTests {
                         "spring.lifecycle.timeout-per-shutdown-phase=10s")
                 .run(applicationContext -> assertThat(output)
                         .contains("WARN")
-                        .contains("Operations may keep running for PT11S")
+                        .contains("Operations may keep running for 11 s")
                         .contains("spring.lifecycle.timeout-per-shutdown-phase"));
     }
 

@@ -103,13 +103,13 @@ class OperationPropertiesTests {
                 .contains("coordination.operations.stall-threshold", "stallThreshold must be positive")
                 .contains(
                         "coordination.operations.timeout",
-                        "timeout must be positive and at most 365 days, but was PT0S.")
+                        "timeout must be positive and at most 365 days, but was 0 ms.")
                 .contains("coordination.operations.queue-timeout", "queueTimeout must be positive")
                 .contains("coordination.operations.deadline", "deadline must be positive")
                 .contains("coordination.operations.cancel-grace", "cancelGrace must not be negative")
                 .contains("coordination.operations.retries", "retries must be between 0 and 1000, but was -1.")
                 .contains("coordination.operations.retry-backoff", "retryBackoff must not be negative")
-                .contains("coordination.operations.rollback-timeout", "at most 365 days, but was PT8784H.")
+                .contains("coordination.operations.rollback-timeout", "at most 365 days, but was 366 d.")
                 .contains(
                         "coordination.operations.rollback-attempts",
                         "rollbackAttempts must be between 1 and 1000, but was 0.")

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -54,6 +56,13 @@ class PeerSettingsTests {
                 .contains("coordination.peers.port", "between 0 and 65535")
                 .contains("coordination.peers.secret", "openssl rand")
                 .contains("coordination.peers.grant", "coordination.peers.max-clock-difference");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"=ws://a:8090,ws://b:8090", "[0]=ws://a:8090"})
+    void listOfMembersGetsAnExample(String list, CapturedOutput output) {
+        assertStartupFails(SECRET_ARGUMENT, "--coordination.peers.members" + list);
+        assertThat(output).contains("coordination.peers.members.box-a=ws://a:8090", "coordination.node-id=box-a");
     }
 
     @Test

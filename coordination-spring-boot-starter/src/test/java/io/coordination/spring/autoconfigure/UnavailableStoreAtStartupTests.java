@@ -60,7 +60,7 @@ class UnavailableStoreAtStartupTests {
                         "spring.datasource.username=postgres",
                         "spring.datasource.hikari.connection-timeout=250"),
                 () -> new Wire(port, database.getPortNumbers()[0]));
-        assertThat(output).contains("The store jdbc does not respond, and no lock is granted until it does");
+        assertThat(output).contains("The store jdbc cannot be used, so no lock is granted for now");
     }
 
     @Test
@@ -101,7 +101,7 @@ class UnavailableStoreAtStartupTests {
                     server.start();
                     return server::stop;
                 });
-        assertThat(output).contains("The store redis does not respond, and no lock is granted until it does");
+        assertThat(output).contains("The store redis cannot be used, so no lock is granted for now");
     }
 
     private static void assertLocksWorkOnceStoreStarts(

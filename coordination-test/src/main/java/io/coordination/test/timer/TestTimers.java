@@ -3,6 +3,7 @@ package io.coordination.test.timer;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.internal.TimerTopics.Activity;
+import io.coordination.runtime.LogText;
 import io.coordination.timer.internal.StoredTimer;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerService;
@@ -50,7 +51,8 @@ public final class TestTimers {
      */
     public void advance(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("The duration must not be negative, but was " + duration + ".");
+            throw new IllegalArgumentException(
+                    "The duration must not be negative, but was " + LogText.of(duration) + ".");
         }
         timers.activate();
         long deadLetters = countDeadLetters();

@@ -115,7 +115,7 @@ class PublishingTests {
         cluster.advance(Duration.ofMillis(1));
         assertThat(timeoutFailure.get())
                 .isInstanceOf(MessageRefusedException.class)
-                .hasMessageContaining("waited PT1S");
+                .hasMessageContaining("waited 1 s");
         second.interrupt();
         assertThat(interruptFailure.get())
                 .isInstanceOf(MessageRefusedException.class)

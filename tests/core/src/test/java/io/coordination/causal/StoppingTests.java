@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,24 @@ class StoppingTests {
         cluster.advance(cluster.settings.patience().plusSeconds(2));
         assertThat(closing.events).containsExactly("left early");
         assertThat(staying.events).contains("killed/1 left: SILENT");
+    }
+
+    @Test
+    @Timeout(60)
+    void closingPublisherDoesNotWaitForAnInstanceThatWasKilledLongAgo() {
+        cluster.settings = cluster.settings.withPatience(Duration.ofDays(1));
+        Instance closing = cluster.create("closing", builder -> builder.farewell(Duration.ofMinutes(2)));
+        closing.start();
+        cluster.awaitJoin();
+        cluster.start("killed").crash();
+        cluster.advance(Duration.ofMinutes(3));
+        closing.publish("topic", "text");
+        Object unused = closing.synchronizer.finish();
+        cluster.settle();
+
+        closing.synchronizer.close();
+
+        assertThat(closing.events).containsExactly("left early");
     }
 
     @Test

@@ -66,8 +66,8 @@ class ElectionMutationTests {
                                 ".* there is no leader .* after the last fault",
                                 Mutant.of(
                                                 Election.class,
-                                                "if (view.isAlone() || lateWinner != null) {",
-                                                "backoff.reserve(null, now); if (view.isAlone()) {")
+                                                "if (view.isAlone() || lateWinner != null ||",
+                                                "backoff.reserve(null, now); if (view.isAlone() ||")
                                         .and(Election.class, "isWilling && !probe.hasFailed()", "isWilling")),
                         InjectedDefect.NONE),
                 Arguments.of(

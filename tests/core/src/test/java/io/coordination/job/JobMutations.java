@@ -151,7 +151,7 @@ final class JobMutations {
                         Mutant.of(
                                 LocalRun.class,
                                 END_OF_RUN_CODE,
-                                "state.withRunEnded(claim, result.outcome() == Outcome.FAILED ? claim.toJobRun(now.time(), Outcome.CRASHED, null) : result, settings)")),
+                                "state.withRunEnded(claim, result.outcome() == Outcome.FAILED ? claim.toJobRun(claim.startedAt().plus(result.duration()), Outcome.CRASHED, null) : result, settings)")),
                 new Mutation(
                         "a run claims the job again after its retry",
                         "a crashed run claims the job again after a later run",
@@ -251,6 +251,6 @@ final class JobMutations {
                         Mutant.of(
                                 LocalRun.class,
                                 END_OF_RUN_CODE,
-                                "state.withRunEnded(claim, result.outcome() == Outcome.FAILED ? claim.toJobRun(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
+                                "state.withRunEnded(claim, result.outcome() == Outcome.FAILED ? claim.toJobRun(claim.startedAt().plus(result.duration()), Outcome.SUCCEEDED, null) : result, settings)")));
     }
 }

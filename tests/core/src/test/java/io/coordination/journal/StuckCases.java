@@ -67,7 +67,7 @@ abstract class StuckCases extends Scenario {
 
         blockAt("owner refunds", this::payWithQuickRefund);
 
-        assertThat(awaitStuck(stuck -> true).problem()).contains("did not finish within PT1S");
+        assertThat(awaitStuck(stuck -> true).problem()).contains("did not finish within 1 s");
     }
 
     /** The journal cannot distinguish an attempt whose final write failed from a crash. */

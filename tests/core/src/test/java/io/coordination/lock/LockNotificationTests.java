@@ -110,8 +110,8 @@ class LockNotificationTests {
         time.advance(Duration.ofSeconds(6));
         assertThat(logMessages())
                 .singleElement()
-                .satisfies(line -> assertThat(line)
-                        .contains("\"seat\"", lease.holder().toString(), "PT10S", "raise maximum-hold"));
+                .satisfies(line ->
+                        assertThat(line).contains("\"seat\"", lease.holder().toString(), "10 s", "raise maximum-hold"));
     }
 
     private List<String> logMessages() {

@@ -99,8 +99,8 @@ class MinimumHoldWithVotersTests {
                 .map(ILoggingEvent::getFormattedMessage)
                 .filteredOn(line -> line.contains("has a minimum hold"))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("billing", "PT5M", "PT10S", "coordination.peers.grant"),
-                        line -> assertThat(line).contains("job", "PT1M"));
+                        line -> assertThat(line).contains("billing", "5 min", "10 s", "coordination.peers.grant"),
+                        line -> assertThat(line).contains("job", "1 min"));
     }
 
     /**

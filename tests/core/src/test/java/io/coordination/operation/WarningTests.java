@@ -117,7 +117,7 @@ class WarningTests {
         fixture.submitAndAwaitEntry(Operation.of("stuck", context -> fixture.blockUntilReleased()));
         fixture.time.advance(SECOND.multipliedBy(2));
         assertThat(singleWarning().getFormattedMessage())
-                .contains("stuck#1", "is still running", "PT1S", "HOLD", "coordination-operations-");
+                .contains("stuck#1", "is still running", "1 s", "HOLD", "coordination-operations-");
         assertThat(stackContains(singleWarning(), "blockUntilReleased")).isTrue();
     }
 

@@ -58,7 +58,7 @@ class PeerMembershipTests {
         PeerLeaseStore store = start("p", group(VOTERS), 1);
         time.advance(MAX_GRANT.multipliedBy(2));
         acquire(store, "p", 1, MAX_GRANT.multipliedBy(5));
-        assertThat(store.refusals().get("a")).contains("exceeds the maximum of PT2S");
+        assertThat(store.refusals().get("a")).contains("exceeds the maximum of 2 s");
         store.release(SEAT, ticket("p", 1), answer -> {});
         assertThat(store.refusals()).as("after the confirmations").containsOnlyKeys(VOTERS);
         acquire(store, "p", 1, MAX_GRANT);

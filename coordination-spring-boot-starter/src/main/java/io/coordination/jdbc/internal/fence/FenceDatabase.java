@@ -301,7 +301,7 @@ public final class FenceDatabase implements AutoCloseable {
                     "A fencing token could not be stored in the table {}. Until that works again, each read-write"
                             + " transaction stores its token, and earlier reads may not be protected: {}",
                     table.name(),
-                    failure.toString());
+                    LogText.describe(failure));
         }
         recheck.request();
     }
@@ -321,7 +321,8 @@ public final class FenceDatabase implements AutoCloseable {
             Optional.ofNullable(rows()).ifPresent(rows -> rows.sweep(outside()));
         } catch (RuntimeException failure) {
             log.warn(
-                    "Old rows of fenced locks could not be deleted; retrying in about an hour: {}", failure.toString());
+                    "Old rows of fenced locks could not be deleted; retrying in about an hour: {}",
+                    LogText.describe(failure));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.notification;
 
 import io.coordination.jdbc.internal.dialect.SqlErrors;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.Delays;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public final class NotificationStatus {
     /** A lost connection or a shutdown does not indicate a problem with notifications. Any other error does. */
     public void onFailure(SQLException failure) {
         if (failure.getSQLState() != null && !SqlErrors.isConnectionFailure(failure)) {
-            markUnavailable(failure.toString());
+            markUnavailable(LogText.describe(failure));
         }
     }
 

@@ -6,10 +6,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
-/** Warns about a method that returns its work for Spring MVC to run or await later, when its annotations no longer apply. */
+/** Warns about a method that returns a bean, or work for Spring MVC to run or await later, when its annotations no longer apply. */
 final class DeferredWork {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -33,7 +35,13 @@ final class DeferredWork {
         while (isOneOf(WRAPPERS, type.toClass())) {
             type = type.getGeneric(0);
         }
-        if (isOneOf(TYPES, type.toClass())) {
+        if (AnnotatedElementUtils.hasAnnotation(method, Bean.class)) {
+            log.warn(
+                    "{}: its annotations apply only while it creates the bean, and not when that {} is called. To protect"
+                            + " those calls, write a class for the bean, and annotate its method.",
+                    location,
+                    method.getReturnType().getSimpleName());
+        } else if (isOneOf(TYPES, type.toClass())) {
             log.warn(
                     "{}: its annotations apply only until it returns its {}, so they do not protect the work that runs"
                             + " later. Move them to a method of another bean that does the work. A lock or an operation"

@@ -133,7 +133,7 @@ public record CallExpression(
         }
         Object value = ObjectUtils.unwrapOptional(result);
         if (value == null) {
-            throw source.nullValueException();
+            throw source.missingValueException("is null");
         }
         Class<?> type = value.getClass();
         if (type.isArray() || value instanceof Collection || value instanceof Map) {
@@ -141,7 +141,7 @@ public record CallExpression(
         }
         String text = keyText.of(value);
         if (text == null || text.isBlank()) {
-            throw source.invalidValueException("is blank");
+            throw source.missingValueException("is blank");
         }
         if (!BeanUtils.isSimpleValueType(type) && text.equals(ObjectUtils.identityToString(value))) {
             throw source.invalidValueException("is a " + type.getSimpleName() + ", which does not override toString()");

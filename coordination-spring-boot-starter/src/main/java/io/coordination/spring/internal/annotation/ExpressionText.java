@@ -28,13 +28,15 @@ public record ExpressionText(String attribute, String owner, String text, Method
                 + (attribute.equals(CONDITION) ? "\"#type == 'order'\"." : "\"'order-' + #id\".");
     }
 
-    IllegalArgumentException nullValueException() {
+    /** @param problem says whether the value is null or blank */
+    IllegalArgumentException missingValueException(String problem) {
+        String key = text.matches("[\\w#.?()]+") ? text : "(" + text + ")";
         return owner.startsWith("lock ")
                 ? invalidValueException(
-                        "is null",
+                        problem,
                         "It must be a value that distinguishes calls, such as an id. If such a call needs no lock, add condition = \""
-                                + text + " != null\".")
-                : invalidValueException("is null");
+                                + key + "?.toString()?.isBlank() == false\".")
+                : invalidValueException(problem);
     }
 
     IllegalArgumentException invalidValueException(String problem, String remedy) {

@@ -179,7 +179,9 @@ public final class FenceRuntime
             if (!transaction.isReadOnly()
                     && transaction.connection() != null
                     && lease.ignoresConfiguredFencing()
-                    && !unfencedNames.contains(lease.resource().name())) {
+                    && !unfencedNames.contains(lease.resource().name())
+                    // The starter's own locks
+                    && !lease.resource().name().startsWith("coordination-")) {
                 warnOnce(
                         lease,
                         "is configured as fenced, but a transaction runs under it with unfenced LockOptions, and"

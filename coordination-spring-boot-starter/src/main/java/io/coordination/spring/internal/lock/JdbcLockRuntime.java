@@ -4,6 +4,7 @@ import io.coordination.jdbc.JdbcLeaseStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockObserver;
 import io.coordination.lock.Resource;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
@@ -83,7 +84,9 @@ public final class JdbcLockRuntime implements FeatureRuntime, LockObserver, Auto
                     policy.retention());
         } catch (SQLException | RuntimeException failure) {
             log.atLevel(sweeper.isStopped() ? Level.DEBUG : Level.WARN)
-                    .log("Old lock rows could not be deleted; the cleanup will be repeated: {}", failure.toString());
+                    .log(
+                            "Old lock rows could not be deleted; the cleanup will be repeated: {}",
+                            LogText.describe(failure));
         }
         schedule(policy);
     }

@@ -2,6 +2,7 @@ package io.coordination.spring.internal.message;
 
 import io.coordination.causal.Outbox;
 import io.coordination.jdbc.InboxCleanup;
+import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
@@ -110,7 +111,8 @@ public final class InboxSweeper {
             cleanups.obtain().forEach(step);
             return true;
         } catch (RuntimeException failure) {
-            log.atLevel(failureLevel).log("The inbox cleanup failed and will be retried: {}", failure.toString());
+            log.atLevel(failureLevel)
+                    .log("The inbox cleanup failed and will be retried: {}", LogText.describe(failure));
             return false;
         }
     }

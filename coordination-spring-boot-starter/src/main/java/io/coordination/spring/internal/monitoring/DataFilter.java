@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.monitoring;
 
+import io.coordination.runtime.LogText;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ public enum DataFilter {
 
     /** Describes an exception. */
     public String failure(Throwable failure) {
-        return this == SHOW ? failure.toString() : failure.getClass().getName();
+        return this == SHOW ? LogText.describe(failure) : failure.getClass().getName();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.coordination.spring.internal.monitoring;
 
+import io.coordination.runtime.LogText;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +21,7 @@ public final class ReportText {
         if (failure == null) {
             return null;
         }
-        String message = failure.getMessage();
-        String type = failure.getClass().getName();
-        return shortened(message == null ? type : type + ": " + message);
+        return shortened(LogText.describe(failure));
     }
 
     public static String shortened(String text) {

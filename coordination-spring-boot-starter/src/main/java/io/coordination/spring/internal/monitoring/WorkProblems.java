@@ -70,7 +70,8 @@ public final class WorkProblems {
             remedy = "Start an instance that has the listener. If it was removed or renamed, retire it.";
         } else {
             cause = "The listener " + row.listener() + " of " + row.topic() + " is behind";
-            remedy = "Check whether it fails, hangs or is too slow on " + String.join(", ", row.instances()) + ".";
+            remedy = "Look for its failures in the log of " + String.join(", ", row.instances())
+                    + ". If there are none, it hangs or is too slow.";
         }
         return found(
                 row,

@@ -2,6 +2,7 @@ package io.coordination.spring.internal.properties;
 
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.peer.PeerLeaseStore;
+import io.coordination.runtime.LogText;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import java.time.Duration;
 import java.util.List;
@@ -109,8 +110,8 @@ public record ConfigurationAdvice(Binder properties, CoordinationProperties coor
                             + " then stops the beans they depend on. Set {} to more than"
                             + " coordination.operations.shutdown.timeout, leaving time to roll back canceled"
                             + " operations.",
-                    shutdownTimeout,
-                    phaseTimeout,
+                    LogText.of(shutdownTimeout),
+                    LogText.of(phaseTimeout),
                     PHASE_TIMEOUT_PROPERTY);
         }
     }

@@ -38,8 +38,14 @@ public final class PropertyNames {
     }
 
     /** Returns an example of a property in the given section. */
-    static ConfigurationPropertyName findFirstPropertyUnder(ConfigurationPropertyName section) {
-        return listAllNames(section).filter(section::isAncestorOf).findFirst().orElse(section);
+    static String exampleUnder(ConfigurationPropertyName section) {
+        return section.equals(NamedSection.MEMBERS.prefix())
+                ? section + ".box-a=ws://a:8090 for the instance with coordination.node-id=box-a"
+                : listAllNames(section)
+                        .filter(section::isAncestorOf)
+                        .findFirst()
+                        .orElse(section)
+                        .toString();
     }
 
     /** Returns the properties that each entry of the section has, such as {@code wait-at-most}. */

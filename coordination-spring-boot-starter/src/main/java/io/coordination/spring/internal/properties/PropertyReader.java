@@ -134,7 +134,7 @@ final class PropertyReader extends AbstractBindHandler {
             log.warn(
                     "{} is a section, so its value is ignored. Set the properties under it, such as {}.",
                     section,
-                    PropertyNames.findFirstPropertyUnder(section));
+                    PropertyNames.exampleUnder(section));
         }
     }
 

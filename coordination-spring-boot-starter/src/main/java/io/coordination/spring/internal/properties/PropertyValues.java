@@ -57,7 +57,7 @@ final class PropertyValues {
             return describeAllowedValues(type);
         } else if (isSection(type)) {
             return "This section must not have a value. Set the properties under it, such as "
-                    + PropertyNames.findFirstPropertyUnder(name) + ".";
+                    + PropertyNames.exampleUnder(name) + ".";
         }
         return "The value cannot be read as " + type.getSimpleName() + ": "
                 + NestedExceptionUtils.getMostSpecificCause(bindFailure).getMessage();

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.timer;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.runtime.LogText;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.spring.internal.lifecycle.Phases;
@@ -83,8 +84,8 @@ public record TimerRuntime(
                 .require(databases.tables(Feature.TIMER), found::activate)
                 .ifPresentOrElse(
                         failure -> log.warn(
-                                "The database does not respond. Timers cannot be set until it does: {}",
-                                failure.toString()),
+                                "The database is unavailable, so timers cannot be set for now: {}",
+                                LogText.describe(failure)),
                         check);
     }
 }

@@ -25,10 +25,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.WebAsyncTask;
@@ -93,6 +96,29 @@ class DeclarationWarningsTests {
         applications.start("NONE", List.of(Reports.class), "coordination.store=local");
         assertThat(warnedMethods(output, Reports.class))
                 .containsExactlyInAnyOrder("deferred", "callable", "task", "stream", "events");
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class Runners {
+
+        @Bean
+        @WithLock
+        CommandLineRunner locked() {
+            return arguments -> {};
+        }
+
+        @Bean
+        @AtomicOperation
+        Runnable operation() {
+            return () -> {};
+        }
+    }
+
+    @Test
+    void annotationOnABeanMethodIsReported(CapturedOutput output) {
+        applications.start("NONE", List.of(Runners.class), "coordination.store=local");
+
+        assertThat(warnedMethods(output, Runners.class)).containsExactlyInAnyOrder("locked", "operation");
     }
 
     static class Orders {

@@ -135,7 +135,7 @@ class FailedStartTests {
     void shutdownReportsMessagesThatWereNeverSent(CapturedOutput output) {
         startBrokenPublisher("H2").close();
 
-        assertThat(output).contains("Those instances may miss some of the messages");
+        assertThat(output).contains("may miss those messages");
     }
 
     @Test

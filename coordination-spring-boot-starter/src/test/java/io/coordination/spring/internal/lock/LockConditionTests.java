@@ -16,6 +16,8 @@ import reactor.core.publisher.Mono;
 
 class LockConditionTests {
 
+    private static final String ADVISED_CONDITION = "#p0?.toString()?.isBlank() == false";
+
     static class Orders {
         @Autowired
         DistributedLockManager locks;
@@ -45,7 +47,12 @@ class LockConditionTests {
         }
 
         @WithLock(name = "order", key = "#p0")
-        public void withoutCondition(Long id) {}
+        public void withoutCondition(Object id) {}
+
+        @WithLock(name = "order", key = "#p0", condition = ADVISED_CONDITION)
+        public List<String> withAdvisedCondition(Object id) {
+            return held();
+        }
 
         @WithLock(name = "order", condition = "#p0")
         public void withNumber(Long id) {}
@@ -77,7 +84,13 @@ class LockConditionTests {
     void errorsNameTheAttribute() {
         runner.run(context -> {
             Orders orders = context.getBean(Orders.class);
-            assertThatThrownBy(() -> orders.withoutCondition(null)).hasMessageContaining("condition = \"#p0 != null\"");
+            for (String missing : new String[] {null, "", " "}) {
+                assertThatThrownBy(() -> orders.withoutCondition(missing))
+                        .hasMessageContaining("condition = \"" + ADVISED_CONDITION + "\"");
+                assertThat(orders.withAdvisedCondition(missing)).isEmpty();
+            }
+            assertThat(List.of(7L, "seven"))
+                    .allMatch(id -> orders.withAdvisedCondition(id).contains("order"));
             assertThatThrownBy(() -> orders.withNumber(1L))
                     .hasMessageContainingAll("The condition", "neither true nor false");
         });

@@ -335,6 +335,6 @@ abstract class StateTimeoutCases {
         assertThatThrownBy(() -> door.internal("open", ring -> ring.after(Duration.ZERO)))
                 .hasMessageContaining("longer than zero");
         assertThatThrownBy(door.internal("open", ring -> ring.after(HOUR.multipliedBy(2)))::build)
-                .hasMessageContaining("the timeout after PT2H never happens");
+                .hasMessageContaining("the timeout after 2 h never happens");
     }
 }

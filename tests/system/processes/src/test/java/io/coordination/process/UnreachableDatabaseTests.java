@@ -98,7 +98,7 @@ class UnreachableDatabaseTests {
                 .isThrownBy(() -> locks.acquire(SEAT, OPTIONS))
                 .satisfies(exception ->
                         assertThat(exception.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
-                .withMessageContaining("the store did not answer");
+                .withMessageContaining("the request to the store failed");
         assertThat(store.problem()).isNotNull();
 
         databaseProxy.heal();
