@@ -447,7 +447,7 @@ final class JobStateMachine {
             skippedTicks.noteObstacle(SkipReason.STORE_UNAVAILABLE, now);
             timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
             backoff.pause(timetable.next(view.state(), now), now);
-        } else if (isExclusive && !run.isSkippedByMinimumHold(view.state(), now)) {
+        } else if (isExclusive && !run.isSkippedByBusyLock(view.state(), now)) {
             awaitLock(now);
         } else {
             run.skip(view.state(), now);
@@ -470,7 +470,9 @@ final class JobStateMachine {
      * Otherwise a job that runs without a break would keep the lock from it.
      */
     boolean tryGiveWay(Collection<JobStateMachine> jobs, ClockReading now) {
-        if (!rowChoice.identity.sharesLock() || now.time().isBefore(state().heldUntil())) {
+        if (!rowChoice.identity.sharesLock()
+                || requestedAt != null
+                || now.time().isBefore(state().heldUntil())) {
             return false;
         }
         JobStateMachine first = jobs.stream()

@@ -28,12 +28,15 @@ final class JobWarnings {
             return;
         }
         log.warn(
-                "The job {} has skipped {} from {}{}. {} Set catchUp to run such ticks later.",
+                "The job {} has skipped {} from {}{}. {} {}",
                 job,
                 skip.ticks() == 1 ? "1 tick" : skip.ticks() + " ticks",
                 first.time(),
                 unreportedTicks == 0 ? "" : ", and " + unreportedTicks + " more since the last warning",
-                explain(skip.reason()));
+                explain(skip.reason()),
+                first.cause() == JobTick.Cause.MANUAL
+                        ? "Request the run again."
+                        : "Set catchUp to run such ticks later.");
         unreportedTicks = 0;
     }
 

@@ -65,14 +65,14 @@ final class LocalRun {
         return hasEnded;
     }
 
-    /** Whether the job's own minimum hold skips the tick. Any other tick waits for a busy lock. */
-    boolean isSkippedByMinimumHold(JobState state, ClockReading now) {
+    /** A busy lock skips a manual run, and a cron tick within the job's own minimum hold. All other ticks wait. */
+    boolean isSkippedByBusyLock(JobState state, ClockReading now) {
         JobTick tick = claim.tick();
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
             return false;
         }
-        return now.time().isBefore(state.heldUntil())
-                && (tick.cause() == JobTick.Cause.MANUAL || claim.schedule().startsWith(Claim.CRON));
+        return tick.cause() == JobTick.Cause.MANUAL
+                || (claim.schedule().startsWith(Claim.CRON) && now.time().isBefore(state.heldUntil()));
     }
 
     /** Whether the end of the run is still missing from the given state. */

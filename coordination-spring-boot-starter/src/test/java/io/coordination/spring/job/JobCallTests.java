@@ -138,15 +138,11 @@ class JobCallTests {
     }
 
     @Test
-    void manualRunWaitsForABusyLock() throws InterruptedException {
+    void busyLockSkipsTheRun() throws InterruptedException {
         try (Lease other = instance.bean(DistributedLockManager.class).acquire(Resource.named("busy"))) {
-            instance.jobs().runNow(other.resource().name());
-            runs.awaitMoreRuns("frequent", 3);
-            assertThat(runs.runsOf("busy")).isEmpty();
+            assertThat(instance.runNow(other.resource().name()).skip().reason()).isEqualTo(JobRun.SkipReason.LOCK_BUSY);
         }
-        assertThat(instance.awaitHistory("busy", 1))
-                .extracting(JobRun::outcome)
-                .containsExactly(JobRun.Outcome.SUCCEEDED);
+        assertThat(runs.runsOf("busy")).isEmpty();
     }
 
     @Test

@@ -124,8 +124,9 @@ final class SimulatedInstance implements JobStore {
     private void run(Attempt attempt, Firing firing) {
         NotRun refusal = walk.lock(attempt.job).acquire(attempt);
         if (refusal != null) {
-            recordEnd(attempt, null);
-            if (attempt.isManual() && !attempt.isRetry()) {
+            boolean isRequested = attempt.isManual() && !attempt.isRetry();
+            recordEnd(attempt, isRequested && refusal == NotRun.LOCK_BUSY ? Outcome.SKIPPED : null);
+            if (isRequested && refusal != NotRun.LOCK_BUSY) {
                 requestedManualRuns.add(attempt.job);
             }
             end(firing, refusal);

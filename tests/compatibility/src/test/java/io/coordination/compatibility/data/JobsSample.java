@@ -29,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** Samples of hourly jobs. Each instance sets its clock to a fixed day, so that the samples do not age. */
@@ -111,11 +110,7 @@ final class JobsSample {
             instance.end(new JobCallResult.Ran(new IllegalStateException(ERROR)));
             instance.jobs.runNow(SKIPPING);
             instance.begin();
-            // Only earlier releases skip a run whose own lock is busy
-            instance.end(Stream.of(JobCallResult.NotRun.values())
-                    .filter(reason -> reason.name().equals("PREVIOUS_PROVIDER_BUSY"))
-                    .findAny()
-                    .orElse(JobCallResult.NotRun.LOCK_BUSY));
+            instance.end(JobCallResult.NotRun.LOCK_BUSY);
         }
     }
 
