@@ -328,7 +328,7 @@ final class JobStateMachine {
         timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
         if (!skipped.isAfter(now.time().minus(OUTAGE_GRACE_PERIOD))) {
             log.warn(
-                    "The job {} was skipped at {}: the store is unavailable." + " Set catchUp to run such ticks later.",
+                    "The job {} was skipped at {}: the store is unavailable. Set catchUp to run such ticks later.",
                     name(),
                     skipped);
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.job.internal.JobIdentity;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,10 +14,11 @@ class RemovedJobsTests {
     private static final Schedule YEARLY = new Schedule.FixedRate(Duration.ofDays(365));
 
     private final VirtualJobs jobs = new VirtualJobs();
+    private final List<List<Instant>> ticks = new ArrayList<>();
 
     private JobRegistry start(String node, String... names) {
         JobRegistry instance = jobs.start(node);
-        List.of(names).forEach(name -> jobs.add(instance, JobIdentity.of(name), YEARLY));
+        List.of(names).forEach(name -> ticks.add(jobs.add(instance, JobIdentity.of(name), YEARLY)));
         jobs.advanceSeconds(1);
         return instance;
     }
@@ -33,6 +36,9 @@ class RemovedJobsTests {
         List<String> names = List.of("removed", "kept", "paused");
         assertThat(jobs.store.read(names).rows()).containsOnlyKeys("kept", "paused");
         assertThat(jobs.store.histories(names)).containsOnlyKeys("kept", "paused");
+        assertThat(ticks.stream().flatMap(List::stream))
+                .as("one run of each job")
+                .hasSize(3);
     }
 
     @Test
@@ -48,5 +54,8 @@ class RemovedJobsTests {
         jobs.time.advance(Duration.ofDays(2));
 
         assertThat(worker.statuses().get(0).pause()).isNotNull();
+        assertThat(ticks.stream().flatMap(List::stream))
+                .as("one run of each job")
+                .hasSize(2);
     }
 }
