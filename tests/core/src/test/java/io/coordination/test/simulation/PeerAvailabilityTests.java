@@ -137,7 +137,7 @@ class PeerAvailabilityTests {
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason())
                                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
-                .hasMessageContaining("did not answer");
+                .hasMessageContaining("the request to the store failed");
     }
 
     /**
