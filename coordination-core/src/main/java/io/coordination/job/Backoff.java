@@ -3,7 +3,6 @@ package io.coordination.job;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.SplittableRandom;
 
 /**
  * The delay before an instance retries a job whose tick (scheduled execution time) is still due. The delay never
@@ -30,7 +29,8 @@ final class Backoff {
     void pause(Instant nextTick, ClockReading now) {
         pauseUntil(nextTick, now);
         long limit = ExponentialBackoff.nanos(INITIAL_PAUSE_NANOS, Math.min(pauseCount++, 16), maxPauseNanos);
-        endsAt = Math.min(endsAt, now.nanos() + new SplittableRandom(now.nanos()).nextLong(limit / 2, limit));
+        long jitter = (now.nanos() * 0x9E3779B97F4A7C15L >>> 16) % (limit / 2 + 1);
+        endsAt = Math.min(endsAt, now.nanos() + limit - jitter);
     }
 
     void pauseUntil(Instant nextTick, ClockReading now) {
