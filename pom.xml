@@ -57,8 +57,8 @@
 
 
 
-        <!-- All their public types are @Internal, but Javadoc 17 cannot hide a package -->
-        <hidden.packages>io.coordination.deadlock:io.coordination.peerjob:io.coordination.tls:io.coordination.spring.job:io.coordination.spring.permits:io.coordination.spring.settings</hidden.packages>
+        <!-- Not in the Javadoc: packages with only @Internal types, and the API that applications rarely name -->
+        <hidden.packages>io.coordination.deadlock:io.coordination.peerjob:io.coordination.tls:io.coordination.spring.job:io.coordination.spring.permits:io.coordination.spring.settings:io.coordination.spring.actuate:io.coordination.spring.autoconfigure:io.coordination.spring.fresh:io.coordination.spring.page</hidden.packages>
 
         <maven.compiler.parameters>true</maven.compiler.parameters>
 
@@ -418,6 +418,20 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
             </plugin>
+            <plugin>
+                <!-- An IDE reads the Javadoc from the installed sources -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-source-plugin</artifactId>
+                <version>${maven-source-plugin.version}</version>
+                <executions>
+                    <execution>
+                        <id>sources</id>
+                        <goals>
+                            <goal>jar-no-fork</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -602,19 +616,6 @@
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-source-plugin</artifactId>
-                        <version>${maven-source-plugin.version}</version>
-                        <executions>
-                            <execution>
-                                <id>sources</id>
-                                <goals>
-                                    <goal>jar-no-fork</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <version>${maven-javadoc-plugin.version}</version>
                         <configuration>
@@ -622,6 +623,54 @@
                             <doclint>all,-missing</doclint>
                             <failOnWarnings>true</failOnWarnings>
                             <excludePackageNames>*.internal:*.internal.*:${hidden.packages}</excludePackageNames>
+                            <!-- Of the metrics, applications use only the conventions for observations -->
+                            <sourceFileExcludes>
+                                <sourceFileExclude>**/metrics/*Meters.java</sourceFileExclude>
+                                <sourceFileExclude>**/metrics/ObservedOperations.java</sourceFileExclude>
+                                <sourceFileExclude>**/metrics/TurnTimes.java</sourceFileExclude>
+                            </sourceFileExcludes>
+                            <groups>
+                                <group>
+                                    <title>Annotations and common types</title>
+                                    <packages>io.coordination:io.coordination.annotation</packages>
+                                </group>
+                                <group>
+                                    <title>Locks</title>
+                                    <packages>io.coordination.lock:io.coordination.spring.adapter</packages>
+                                </group>
+                                <group>
+                                    <title>Operations</title>
+                                    <packages>io.coordination.operation:io.coordination.journal</packages>
+                                </group>
+                                <group>
+                                    <title>Messages and vector clocks</title>
+                                    <packages>io.coordination.causal:io.coordination.durable:io.coordination.spring.message:io.coordination.spring.websocket</packages>
+                                </group>
+                                <group>
+                                    <title>Jobs and timers</title>
+                                    <packages>io.coordination.job:io.coordination.timer</packages>
+                                </group>
+                                <group>
+                                    <title>State machines and connection state</title>
+                                    <packages>io.coordination.state:io.coordination.connection</packages>
+                                </group>
+                                <group>
+                                    <title>Leader election</title>
+                                    <packages>io.coordination.election</packages>
+                                </group>
+                                <group>
+                                    <title>Spring events, errors, context and observations</title>
+                                    <packages>io.coordination.spring.event:io.coordination.spring.method:io.coordination.spring.surroundings:io.coordination.spring.metrics</packages>
+                                </group>
+                                <group>
+                                    <title>Testing your application</title>
+                                    <packages>io.coordination.test.competition:io.coordination.test.crash:io.coordination.test.timer</packages>
+                                </group>
+                                <group>
+                                    <title>Own stores and transports</title>
+                                    <packages>io.coordination.store:io.coordination.jdbc:io.coordination.redis:io.coordination.peer:io.coordination.channel:io.coordination.discovery:io.coordination.stomp:io.coordination.time:io.coordination.runtime:io.coordination.test:io.coordination.test.network:io.coordination.test.simulation</packages>
+                                </group>
+                            </groups>
                             <!-- The pages of uses would show hidden types, and Javadoc 17 fails on them -->
                             <use>false</use>
                             <quiet>true</quiet>

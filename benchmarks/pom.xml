@@ -29,6 +29,7 @@
         <jgroups.version>5.5.7.Final</jgroups.version>
         <modulith.version>2.1.1</modulith.version>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <maven.source.skip>true</maven.source.skip>
         <maven.install.skip>true</maven.install.skip>
         <error-prone.main>-Xep:NullAway:ERROR</error-prone.main>
     </properties>

@@ -23,6 +23,7 @@
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <maven.source.skip>true</maven.source.skip>
     </properties>
 
     <dependencies>

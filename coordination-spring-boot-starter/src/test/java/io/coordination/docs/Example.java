@@ -16,9 +16,8 @@ import java.util.regex.Pattern;
  *
  * @param page the path of the page, relative to the project directory
  * @param line the line on which the code starts
- * @param codeUpToHere the examples of the page, up to and including this one
  */
-record Example(String page, long line, String language, String text, String codeUpToHere) {
+record Example(String page, long line, String language, String text) {
 
     private static final Pattern CODE_BLOCK =
             Pattern.compile("^(<!-- fragment -->\n)?```(\\w+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
@@ -28,14 +27,12 @@ record Example(String page, long line, String language, String text, String code
         for (Path page : Manual.pages()) {
             String text = Files.readString(page);
             Matcher codeBlock = CODE_BLOCK.matcher(text);
-            StringBuilder seen = new StringBuilder();
             while (codeBlock.find()) {
                 if (codeBlock.group(1) == null && codeBlock.group(2).equals(language)) {
                     long precedingLines =
                             text.substring(0, codeBlock.start(3)).lines().count();
                     String path = Manual.PROJECT.relativize(page).toString();
-                    seen.append(codeBlock.group(3));
-                    examples.add(new Example(path, precedingLines + 1, language, codeBlock.group(3), seen.toString()));
+                    examples.add(new Example(path, precedingLines + 1, language, codeBlock.group(3)));
                 }
             }
         }

@@ -8,7 +8,7 @@ import javax.tools.SimpleJavaFileObject;
 
 /**
  * Wraps a Java example in a class. Blocks that start like a class member become members; all others form the body of a
- * method. The example can use the imports below, those on its page, and the members of {@link ExampleFixture}.
+ * method. The example can use the imports below, its own, and the members of {@link ExampleFixture}.
  */
 final class ExampleClass extends SimpleJavaFileObject {
 
@@ -47,7 +47,7 @@ final class ExampleClass extends SimpleJavaFileObject {
         this.example = example;
         String text = example.text();
         String exampleImports = IMPORT_STATEMENT
-                .matcher(example.codeUpToHere())
+                .matcher(text)
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.joining());

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
 
 /** Provides the names that {@linkplain ExampleClass examples} use without defining them. */
 public abstract class ExampleFixture {
@@ -63,6 +64,9 @@ public abstract class ExampleFixture {
     protected Timers timers;
 
     @Autowired
+    protected SimpMessagingTemplate template;
+
+    @Autowired
     protected Shop orders;
 
     @Autowired
@@ -76,6 +80,12 @@ public abstract class ExampleFixture {
 
     @Autowired
     protected Shop hotels;
+
+    @Autowired
+    protected Shop support;
+
+    @Autowired
+    protected Shop settings;
 
     protected final Executor executor = task -> new Thread(task).start();
 
@@ -196,6 +206,19 @@ public abstract class ExampleFixture {
 
         public void release(Order order) {
             calls.add("release " + order);
+        }
+
+        public void review(Order order) {
+            calls.add("review " + order);
+        }
+
+        public void saveCron(String job, String cron) {
+            calls.add("saveCron " + job + " " + cron);
+        }
+
+        public String findCron(String job) {
+            calls.add("findCron " + job);
+            return "0 0 12 * * *";
         }
 
         public void mark(String seat) {

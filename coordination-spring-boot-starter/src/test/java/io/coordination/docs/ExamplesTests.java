@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.election.InstanceCoordinator;
-import io.coordination.operation.RollbackContext;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.spring.internal.properties.DefaultsTable;
@@ -48,12 +47,17 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.support.ExecutorSubscribableChannel;
 
 /** Verifies the examples in {@code docs} and the README: the code runs in an application, and the properties exist. */
 @Tag("system")
 class ExamplesTests {
 
     private static final Pattern SHOP_CALL = Pattern.compile("(?:orders|payments|seats)\\.(?!refund)(\\w+)\\(");
+
+    /** Methods with other parameters are called by the starter, or only compiled. */
+    private static final List<Class<?>> ARGUMENT_TYPES = List.of(long.class, UUID.class, ExampleFixture.Order.class);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
@@ -107,6 +111,7 @@ class ExamplesTests {
             new ApplicationContextRunner()
                     .withClassLoader(loader)
                     .withBean(ExampleFixture.Shop.class, () -> shop)
+                    .withBean(SimpMessagingTemplate.class, () -> new SimpMessagingTemplate(new ExecutorSubscribableChannel()))
                     .withUserConfiguration(type, Application.class)
                     .withPropertyValues(
                             "coordination.defaults=v2",
@@ -150,8 +155,7 @@ class ExamplesTests {
         } else if (listener == null
                 && !method.isSynthetic()
                 && !method.isAnnotationPresent(Bean.class)
-                && Stream.of(method.getParameterTypes()).noneMatch(Class::isInterface)
-                && !List.of(method.getParameterTypes()).contains(RollbackContext.class)) {
+                && ARGUMENT_TYPES.containsAll(List.of(method.getParameterTypes()))) {
             method.setAccessible(true);
             method.invoke(
                     context.getBean(method.getDeclaringClass()),

@@ -27,14 +27,16 @@ class LayoutTests {
 
     @ParameterizedTest
     @MethodSource("guides")
-    void guideHasExampleThenFailuresThenRules(Path guide) throws IOException {
+    void guideHasOrdinaryUsesThenFailuresThenRules(Path guide) throws IOException {
         String text = Files.readString(guide);
 
         assertThat(String.join(
                         ", ",
                         text.lines().filter(line -> line.startsWith("## ")).toList()))
                 .matches("(## [^,]+, )*## Failures, ## Rules(, ## Recipes)?");
-        assertThat(text.substring(0, text.indexOf("\n## Failures"))).contains("```");
+        assertThat(text.split("\n## (Setup|Attributes|Failures)\n", 2)[0].split("\n## ", -1))
+                .filteredOn(section -> section.contains("```"))
+                .hasSizeBetween(3, 5);
     }
 
     @Test

@@ -32,7 +32,7 @@ final class PropertiesPage {
 
         ## Defaults
 
-        The bold values are the defaults with `coordination.defaults: v2`. Without that property, [some defaults differ](upgrading.md#defaults-v1-and-v2).
+        The bold values are the defaults with `coordination.defaults: v2`. Without that property, [some defaults differ](defaults.md).
 
         ## Environment variables
 

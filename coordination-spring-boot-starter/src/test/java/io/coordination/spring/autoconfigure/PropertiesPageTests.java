@@ -17,11 +17,10 @@ class PropertiesPageTests {
                     + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
 
     @Test
-    void upgradePageComparesEveryImprovedDefault() throws IOException {
-        String page = Files.readString(PAGE.resolveSibling("upgrading.md"));
+    void defaultsPageComparesEveryImprovedDefault() throws IOException {
+        String page = Files.readString(PAGE.resolveSibling("defaults.md"));
 
-        assertThat(page.substring(page.indexOf("## Defaults v1 and v2"))
-                        .lines()
+        assertThat(page.lines()
                         .filter(line -> line.startsWith("| `coordination."))
                         .map(row -> row.replaceFirst("[^|]*\\|$", "")))
                 .containsExactlyInAnyOrderElementsOf(new PropertiesPage(new ConfigurationMetadata()).defaultsRows());
