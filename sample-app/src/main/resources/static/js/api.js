@@ -36,8 +36,11 @@ export const rush = (locked, buyers, seats) => write('api/rush', { locked, buyer
 export const hold = (seconds) => write('api/demo/hold', { seconds });
 export const print = () => write('api/printer', {});
 export const ask = (delaySeconds) => write('api/conversations', { delaySeconds });
+export const askWithListener = () => write('api/conversations/with-listener', {});
+export const cutLink = (instance, seconds) => write(`api/links/${instance}/cut-link`, { seconds });
 export const setConditions = (cardValid, paper) => write('api/booking/conditions', { cardValid, paper }, 'PUT');
 export const fire = (event) => write('api/booking', { event });
+export const payTwice = () => write('api/booking/race', {});
 export const cutOff = (instance) => write(`api/links/${instance}/cut`, {});
 export const reconnect = (instance) => write(`api/links/${instance}/cut`, { seconds: 0 });
 export const reserve = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer });

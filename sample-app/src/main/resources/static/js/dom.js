@@ -21,7 +21,8 @@ export const fact = (term, value, className = '') =>
 /** Enables or disables a button. It uses aria-disabled, so that a disabled button keeps the keyboard focus. */
 export const enable = (button, enabled) => button.setAttribute('aria-disabled', `${!enabled}`);
 
+/** A double click counts as one press. */
 export const onPress = (button, action) =>
-  button.addEventListener('click', () => button.getAttribute('aria-disabled') === 'true' || action());
+  button.addEventListener('click', ({ detail }) => detail > 1 || button.getAttribute('aria-disabled') === 'true' || action());
 
 export const byId = (id) => document.getElementById(id);

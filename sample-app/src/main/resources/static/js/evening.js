@@ -14,6 +14,7 @@ const ACTIONS = {
 let seats = [];
 let chosen = null;
 let mayCrash = false;
+let pending = false;
 
 export function start(redraw) {
   byId('buyer').value = `guest ${100 + Math.floor(Math.random() * 900)}`;
@@ -88,12 +89,15 @@ async function act({ send, done }, redraw) {
   }
   const seat = chosenSeat();
   showStatus(`Seat ${name(seat)}: waiting for its lock…`);
+  pending = true;
+  enableActions();
   try {
     await send(seat, byId('buyer').value);
     showStatus(`Seat ${name(seat)} ${done}.`);
   } catch (problem) {
     showStatus(problem instanceof api.Refused ? problem.message : 'The box office did not respond. Try again.');
   }
+  pending = false;
   redraw();
 }
 
@@ -114,7 +118,7 @@ function makeTabStop(node) {
 }
 
 function enableActions() {
-  const status = chosenSeat()?.status;
+  const status = pending ? null : chosenSeat()?.status;
   const isForSale = status === 'FREE' || status === 'RESERVED';
   enable(byId('reserve'), status === 'FREE');
   enable(byId('buy'), isForSale);

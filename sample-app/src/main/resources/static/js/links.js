@@ -20,7 +20,7 @@ export async function refresh(self) {
   const names = [...new Set(Object.entries(views).flatMap(([name, { links }]) => [name, ...Object.keys(links)]))].sort();
   leader = names.find((name) => views[name]?.leads);
   cutOff = names.find((name) => views[name]?.cutOff);
-  drawButton(views[self.name]?.canBeCutOff, Boolean(self.report?.peers?.state));
+  drawButton(views[self.name]?.canBeCutOff, views[self.name]?.votes);
   drawNetwork(names.slice(0, POINTS.length), views);
   show('leader', leader ? `${leader} is the leader.` : 'No instance leads at the moment.');
   show('link-views', ...Object.entries(views).map(([name, view]) => column(name, view)));
@@ -29,7 +29,9 @@ export async function refresh(self) {
 function drawButton(canBeCutOff, votes) {
   show('cut', cutOff ? `Reconnect ${cutOff} now` : `Cut off ${leader ?? 'the leader'}`);
   enable(byId('cut'), Boolean(canBeCutOff && (cutOff || leader)));
-  if (!canBeCutOff) {
+  if (canBeCutOff === undefined) {
+    show('cut-hint', '');
+  } else if (!canBeCutOff) {
     show('cut-hint', 'Each instance has its own process here. Stop the leader’s process instead.');
   } else {
     show('cut-hint', votes ? '' : 'With this profile the lease is in the store, so the leader keeps it without links.');

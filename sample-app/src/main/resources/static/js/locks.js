@@ -25,13 +25,15 @@ export function start(redraw) {
 /** Draws the held, awaited and released locks of all instances. Returns the keys of the locked seats. */
 export function draw(instances, ready) {
   const reports = instances.map(({ report }) => report).filter(Boolean);
-  // The instance cards already show what these two locks say: which instance leads, and which ones run
-  const locks = activeLocks(reports).filter(({ name }) => name !== 'leader' && name !== 'coordination-outbox');
+  const locks = activeLocks(reports).filter(isShown);
   enable(byId('hold'), ready && !pending);
   drawHeld(locks);
-  drawHistory(reports.flatMap(({ history }) => history).sort((one, other) => ended(other) - ended(one)));
+  drawHistory(reports.flatMap(({ history }) => history).filter(isShown).sort((one, other) => ended(other) - ended(one)));
   return new Set(locks.filter(({ name, token }) => name === 'seat' && token).map(({ key }) => key));
 }
+
+/** Leaves out the starter's own locks, and the one that lets only one visitor at a time press the button. */
+const isShown = ({ name }) => !['leader', 'election', 'hold-demo'].includes(name) && !name.startsWith('coordination-');
 
 /** The locks that are held or awaited, each with its number of waiters by instance. */
 function activeLocks(reports) {

@@ -50,7 +50,7 @@ async function draw() {
     await purchase.refresh();
     await news.refresh(self);
     await meters.refresh();
-    const demoRunning = await DEMOS[tabs.current()]?.refresh(self);
+    const demoRunning = await DEMOS[tabs.current()]?.refresh(self, all);
     pause = rushing || demoRunning ? BUSY_POLL_MILLIS : POLL_MILLIS;
     connected();
   } catch (problem) {

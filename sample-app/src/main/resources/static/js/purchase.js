@@ -57,7 +57,7 @@ function draw({ seat, finished }, entries) {
     const next = hasCrashed ? 'another instance takes over in a few seconds' : 'the rollback starts when the running step ends';
     lines.push(line('PENDING', 'pending', next, '…'));
   }
-  byId('purchase').hidden = false;
+  byId('purchase-hint').hidden = true;
   byId('purchase-title').textContent = `Your purchase of seat ${name(seat)}`;
   byId('timeline').replaceChildren(...lines);
   const undone = entries.filter(({ kind }) => kind === 'UNDONE').map(describe);

@@ -201,7 +201,7 @@ public final class CoordinationPageEndpoint {
         StoredSearch stored = new StoredSearch(search, settings.filter());
         Optional<String> problem = searches.read(
                 () -> {
-                    if (timers != null) {
+                    if (timers != null && !search.isForFailures()) {
                         stored.findTimers(timers);
                     }
                     if (topics != null) {

@@ -60,7 +60,8 @@ record DurableSection(
             List<Action> actions) {
 
         boolean matches(Search search) {
-            return search.isIn(subscriber, topic, failure)
+            return search.isForFailures()
+                    || search.isIn(subscriber, topic, failure)
                     || search.isInContent(content)
                     || search.isMessageId(message);
         }

@@ -13,6 +13,11 @@ record Search(String text) {
     /** Matches every row. */
     static final Search ALL = new Search("");
 
+    /** Whether the operator looks for everything that has failed, instead of for a text. */
+    boolean isForFailures() {
+        return text.equals("is:failed");
+    }
+
     boolean isIn(@Nullable String... values) {
         return Stream.of(values).anyMatch(value -> value != null && value.contains(text));
     }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,7 @@ record Snapshot(
             String node, String name, @ApplicationData String key, String since, long millis, String end) {
 
         boolean matches(Search search) {
-            return search.isIn(name + " " + key);
+            return search.isForFailures() ? !end.equals("released") : search.isIn(name + " " + key);
         }
     }
 
@@ -169,19 +170,25 @@ record Snapshot(
         }
     }
 
-    /** @param state the outcome, if the operation has ended */
+    /**
+     * @param state the outcome, if the operation has ended
+     * @param priority null if the operation has ended, or comes from the previous release
+     */
     record Operation(
             String node,
             String name,
             @ApplicationData String key,
             String state,
+            @Nullable String priority,
             long millis,
             @Nullable String thread,
             @ApplicationData String id,
             @ApplicationData(Kind.FAILURE) @Nullable String failure) {
 
         boolean matches(Search search) {
-            return search.isIn(name, key, id, failure);
+            return search.isForFailures()
+                    ? Set.of("failed", "timed-out", "expired", "evicted").contains(state)
+                    : search.isIn(name, key, id, failure);
         }
     }
 
@@ -210,7 +217,8 @@ record Snapshot(
             MessageContent content) {
 
         boolean matches(Search search) {
-            return search.isIn(subscriber, topic, failure)
+            return search.isForFailures()
+                    || search.isIn(subscriber, topic, failure)
                     || search.isInContent(content)
                     || search.isMessageId(message);
         }

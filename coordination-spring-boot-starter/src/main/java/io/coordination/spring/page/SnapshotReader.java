@@ -135,6 +135,7 @@ record SnapshotReader(
                         operation.name(),
                         settings.display(operation.key()),
                         operation.state().name().toLowerCase(Locale.ROOT),
+                        ReportText.of(operation.priority()),
                         operation.waited().plus(operation.ran()).toMillis(),
                         operation.thread(),
                         settings.display(operation.id()),
@@ -153,6 +154,7 @@ record SnapshotReader(
                         operation.outcome().equals("succeeded") && operation.attempts() == 0
                                 ? "repeated"
                                 : operation.outcome(),
+                        null,
                         operation.waited().plus(operation.ran()).toMillis(),
                         null,
                         settings.display(operation.id()),

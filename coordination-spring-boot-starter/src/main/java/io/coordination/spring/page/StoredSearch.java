@@ -81,7 +81,9 @@ final class StoredSearch {
                 deadLetters.add(row);
             }
         });
-        topics.forEach(topic -> findMessages(reader, topic));
+        if (!search.isForFailures()) {
+            topics.forEach(topic -> findMessages(reader, topic));
+        }
     }
 
     private void findMessages(TopicReader reader, TopicProgress topic) {
@@ -100,7 +102,7 @@ final class StoredSearch {
         List<StuckRow> rows = isAbandoned ? List.of() : journal.queryStuck(MAX_SCANNED_OPERATIONS);
         rows.stream()
                 .map(section::toRow)
-                .filter(row -> search.isIn(row.operation(), row.arguments(), row.problem()))
+                .filter(row -> search.isForFailures() || search.isIn(row.operation(), row.arguments(), row.problem()))
                 .limit(MAX_RESULTS)
                 .forEach(stuckOperations::add);
         if (rows.size() == MAX_SCANNED_OPERATIONS) {

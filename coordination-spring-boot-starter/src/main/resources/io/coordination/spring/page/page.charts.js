@@ -29,6 +29,7 @@ function chart({ points, stepMillis }, { field, title, figure, unit, counted, fo
   const description = `${title} in the last 15 minutes: from ${format(values[0] ?? 0)} to ${format(values.at(-1) ?? 0)}, peak ${format(peak)}`;
   return element('figure', { key: field, id: `chart-${field}`, class: 'card' },
     element('figcaption', {}, element('h3', {}, title), element('b', {}, format(figure)), ' ', element('span', { class: 'quiet' }, unit),
+      field === 'failures' && figure ? element('button', { onclick: showFailures, 'aria-label': 'Show the failures' }, 'Show') : null,
       counted ? element('span', { class: 'quiet counted' }, counted) : null),
     svg('svg', { viewBox: `0 0 ${CHART_STEPS} ${CHART_HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': description },
       ...bars(values, peak, format, stepMillis)),

@@ -46,15 +46,18 @@ function drawStatus(all) {
   byId('seen').textContent = source(all);
 }
 
-function drawSearchStatus({ found: { gaps, ...lists }, locks, permits, instances, dataHidden }) {
-  const sizes = [locks, permits, ...Object.values(lists)].map((rows) => rows.length);
+function drawSearchStatus(all) {
+  const { found: { gaps, ...lists }, locks, permits, instances, dataHidden } = all;
+  const isForFailures = searchText === FAILURES;
+  const sizes = [...(isForFailures ? [failedRollbacks(all), refusedLocks(all)] : [locks, permits]), ...Object.values(lists)].map((rows) => rows.length);
   const silent = instances.filter((it) => !it.answers).map((it) => it.node);
   verdict(`${count(sum(sizes, (size) => size), 'result')} for “${searchText}”`, 'busy');
   update(byId('facts'), [
     ...gaps,
     silent.length && `${instanceList(silent)} did not respond.`,
-    Math.max(...sizes) >= MAX_ROWS_PER_INSTANCE && 'There may be more. Search for a longer text.',
-    dataHidden && 'Keys, ids and payloads are hidden, and were not searched.',
+    Math.max(...sizes) >= MAX_ROWS_PER_INSTANCE && 'There may be more. Search for a more specific text.',
+    isForFailures && 'An instance keeps its last 256 operations and leases, and no rejected operations.',
+    dataHidden && !isForFailures && 'Keys, ids and payloads are hidden, and were not searched.',
   ].filter(Boolean).map((text) => element('li', {}, text)));
   update(byId('charts'), []);
   byId('seen').textContent = `Searched at ${new Date().toLocaleTimeString()}. Press Enter to search again, or clear the field to see everything.`;
@@ -69,7 +72,7 @@ function draw(all) {
     container.closest('.card')?.toggleAttribute('hidden', !nodes.length);
   });
   document.querySelectorAll('section + section').forEach((section) => { section.hidden = !section.querySelector('.card:not([hidden])'); });
-  update(byId('navigation'), navigation(all.problems.length));
+  update(byId('navigation'), navigation(content.problems.length));
   update(byId('runs'), runs(all.scheduledJobs?.jobs.find((it) => it.name === openJob)));
 }
 
@@ -103,6 +106,12 @@ function search() {
   if (text !== searchText) scrollTo(0, 0);
   searchText = text;
   return refresh();
+}
+
+function showFailures() {
+  byId('search').value = FAILURES;
+  byId('search').focus();
+  search();
 }
 
 byId('no').onclick = () => byId('confirmation').close();

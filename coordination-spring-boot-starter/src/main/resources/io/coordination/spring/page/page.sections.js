@@ -136,6 +136,7 @@ const operations = (label, all) => table(label, all, {
   Key: (it) => it.key,
   Instance: (it) => it.node,
   State: (it) => badge(it.state, it.failure ? 'bad' : it.state === 'running' ? 'busy' : 'plain'),
+  Priority: (it) => it.priority,
   Duration: (it) => time(it.millis),
   Thread: (it) => it.thread,
   Failure: (it) => it.failure,
@@ -233,8 +234,15 @@ const sections = (all) => ({
   events: events(all.events, all.instances.length),
 });
 
+/** The search for everything that the chart of failures counts. */
+const FAILURES = 'is:failed';
+const failedRollbacks = ({ problems }) => problems.filter(({ id }) => id.startsWith('rollback '));
+const refusedLocks = (all) => all.contendedLocks.filter(({ failed }) => failed);
+
 /** The content of the cards during a search. */
 const searchSections = ({ found, ...all }) => ({
+  problems: searchText === FAILURES ? failedRollbacks(all).map(problem) : [],
+  contendedLocks: contendedLocks(searchText === FAILURES ? refusedLocks(all) : []),
   locks: all.locks.map(lock),
   permits: permits(all.permits),
   endedLocks: endedLocks(found.endedLocks),

@@ -1,42 +1,45 @@
 package io.coordination.sample.booking;
 
-import io.coordination.state.AtomicStateManager;
+import io.coordination.sample.booking.BookingRepository.Kind;
+import io.coordination.state.SharedStates;
 import io.coordination.state.StateDefinition;
-import io.coordination.state.StateManagers;
+import io.coordination.state.TransitionContext;
 import io.coordination.state.TransitionResult;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/** One booking, whose state lives in the memory of this instance. */
+/** One booking, whose state all instances share. */
 @Component
 class Booking {
 
+    private static final String KEY = "1";
     private static final int PRICE_IN_EUROS = 45;
-    private static final int MAX_STEPS = 10;
 
-    private final AtomicStateManager<Status, Event> machine;
-    private final AtomicInteger chargedEuros = new AtomicInteger();
-    private final Deque<Step> steps = new ArrayDeque<>();
-    private volatile Conditions conditions = new Conditions(true, true);
+    /** Long enough for two instances to charge the card at the same time. */
+    private static final Duration PAYMENT_TIME = Duration.ofMillis(300);
 
-    Booking(StateManagers managers) {
-        machine = managers.start(StateDefinition.<Status, Event>named("booking")
-                .initial(Status.RESERVED)
-                .transition(
-                        Status.RESERVED,
-                        Status.PAID,
-                        pay -> pay.on(Event.PAY)
-                                .when("the card is valid", context -> isCardValid())
-                                .then("charge", context -> charge(), context -> refund(Kind.UNDONE))
-                                .then("print", context -> printTicket()))
-                .transition(
-                        Status.PAID,
-                        Status.RESERVED,
-                        cancel -> cancel.on(Event.REFUND).then("refund", context -> refund(Kind.RAN)))
-                .build());
+    private final SharedStates states;
+    private final BookingRepository repository;
+
+    private final StateDefinition<Status, Event> definition = StateDefinition.<Status, Event>named("booking")
+            .initial(Status.RESERVED)
+            .transition(
+                    Status.RESERVED,
+                    Status.PAID,
+                    pay -> pay.on(Event.PAY)
+                            .when("the card is valid", context -> isCardValid())
+                            .then("charge", context -> charge(), context -> refund(Kind.UNDONE))
+                            .then("print", this::printTicket))
+            .transition(
+                    Status.PAID,
+                    Status.RESERVED,
+                    cancel -> cancel.on(Event.REFUND)
+                            .then("refund", context -> refund(Kind.RAN), context -> withdrawRefund()))
+            .build();
+
+    Booking(SharedStates states, BookingRepository repository) {
+        this.states = states;
+        this.repository = repository;
     }
 
     enum Status {
@@ -49,62 +52,44 @@ class Booking {
         REFUND
     }
 
-    /** The circumstances that the guard and the actions find. */
-    record Conditions(boolean cardValid, boolean paper) {}
-
-    enum Kind {
-        RAN,
-        FAILED,
-        UNDONE,
-        RESULT
-    }
-
-    record Step(Kind kind, String text) {}
-
-    record View(Status state, int chargedEuros, List<Step> steps) {}
-
-    void setConditions(Conditions conditions) {
-        this.conditions = conditions;
-    }
-
     void fire(Event event) throws InterruptedException {
-        TransitionResult<Status> result = machine.fire(event);
-        String outcome = result.isDone() ? "is now " + result.to() : "stays " + result.from();
-        record(Kind.RESULT, result.status() + ": the booking " + outcome);
+        TransitionResult<Status> result = states.of(definition, KEY).fire(event);
+        repository.addStep(Kind.RESULT, result.status() + ": the booking is " + state());
     }
 
-    synchronized View view() {
-        return new View(machine.state(), chargedEuros.get(), List.copyOf(steps));
+    Status state() {
+        return states.of(definition, KEY).state();
     }
 
     private boolean isCardValid() {
-        boolean valid = conditions.cardValid();
-        record(valid ? Kind.RAN : Kind.FAILED, valid ? "guard: the card is valid" : "guard: the card has expired");
+        boolean valid = repository.conditions().cardValid();
+        repository.addStep(
+                valid ? Kind.RAN : Kind.FAILED, valid ? "guard: the card is valid" : "guard: the card has expired");
         return valid;
     }
 
-    private void charge() {
-        chargedEuros.addAndGet(PRICE_IN_EUROS);
-        record(Kind.RAN, PRICE_IN_EUROS + " € charged");
+    private void charge() throws InterruptedException {
+        repository.addToCharge(PRICE_IN_EUROS);
+        repository.addStep(Kind.RAN, PRICE_IN_EUROS + " € charged");
+        Thread.sleep(PAYMENT_TIME.toMillis());
     }
 
     private void refund(Kind kind) {
-        chargedEuros.addAndGet(-PRICE_IN_EUROS);
-        record(kind, PRICE_IN_EUROS + " € refunded");
+        repository.addToCharge(-PRICE_IN_EUROS);
+        repository.addStep(kind, PRICE_IN_EUROS + " € refunded");
     }
 
-    private void printTicket() {
-        if (!conditions.paper()) {
-            record(Kind.FAILED, "the printer is out of paper");
+    private void withdrawRefund() {
+        repository.addToCharge(PRICE_IN_EUROS);
+        repository.addStep(Kind.UNDONE, "refund withdrawn");
+    }
+
+    private void printTicket(TransitionContext<Status, Event> context) {
+        if (!repository.conditions().paper()) {
+            repository.addStep(Kind.FAILED, "the printer is out of paper");
             throw new IllegalStateException("The printer is out of paper.");
         }
-        record(Kind.RAN, "ticket printed");
-    }
-
-    private synchronized void record(Kind kind, String text) {
-        steps.addLast(new Step(kind, text));
-        if (steps.size() > MAX_STEPS) {
-            steps.removeFirst();
-        }
+        context.onRollback(undone -> repository.addStep(Kind.UNDONE, "ticket voided"));
+        repository.addStep(Kind.RAN, "ticket printed");
     }
 }

@@ -1,4 +1,4 @@
-/** A booking as a state machine, with a guard and a transition that is rolled back. */
+/** A booking as a state machine that all instances share, with a guard and transitions that are rolled back. */
 @NullMarked
 package io.coordination.sample.booking;
 

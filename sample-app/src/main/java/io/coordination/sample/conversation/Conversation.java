@@ -72,6 +72,11 @@ final class Conversation {
         return List.of();
     }
 
+    /** Records a line that the starter has delivered. Its listeners see no clock. */
+    synchronized void hear(Line line) {
+        events.add(new Event(Kind.DELIVERED, line, Map.of()));
+    }
+
     synchronized View view() {
         return new View(clocks.clock().entries(), List.copyOf(events));
     }

@@ -23,16 +23,23 @@ import org.springframework.web.bind.annotation.RestController;
 class ConversationController {
 
     private final Conversations conversations;
+    private final ConversationListener listener;
     private final InstancesClient client;
 
-    ConversationController(Conversations conversations, InstancesClient client) {
+    ConversationController(Conversations conversations, ConversationListener listener, InstancesClient client) {
         this.conversations = conversations;
+        this.listener = listener;
         this.client = client;
     }
 
     @PostMapping
     Conversations.Started ask(@RequestParam(defaultValue = "5") @Min(0) @Max(60) int delaySeconds) {
         return conversations.ask(Duration.ofSeconds(delaySeconds));
+    }
+
+    @PostMapping("/with-listener")
+    Conversations.Started askWithListener() {
+        return listener.ask();
     }
 
     /** The conversation as each instance has seen it. */

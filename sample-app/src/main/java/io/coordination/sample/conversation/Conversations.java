@@ -38,12 +38,17 @@ class Conversations {
     }
 
     /** A new conversation, and the part of each instance in it. */
-    record Started(UUID id, String asks, String answers, String waits) {}
+    record Started(UUID id, String asks, String answers, String waits) {
+
+        static Started on(Instances instances) {
+            List<String> others = instances.others();
+            return new Started(UUID.randomUUID(), instances.self(), others.get(0), others.get(1));
+        }
+    }
 
     /** Returns when the answer has reached all instances. The question reaches the third one after the delay. */
     Started ask(Duration delay) {
-        List<String> others = others();
-        var started = new Started(UUID.randomUUID(), instances.self(), others.get(0), others.get(1));
+        Started started = Started.on(instances);
         StampedMessage<Line> question = getOrCreate(started.id()).say(Line.QUESTION);
         client.post(started.answers(), path(started.id(), "question"), question);
         CompletableFuture.runAsync(
@@ -64,7 +69,7 @@ class Conversations {
         Conversation conversation = getOrCreate(id);
         if (conversation.receive(question).contains(Line.QUESTION)) {
             StampedMessage<Line> answer = conversation.say(Line.ANSWER);
-            others().forEach(instance -> client.post(instance, path(id, "messages"), answer));
+            instances.others().forEach(instance -> client.post(instance, path(id, "messages"), answer));
         }
     }
 
@@ -74,7 +79,7 @@ class Conversations {
         }
     }
 
-    private Conversation getOrCreate(UUID id) {
+    Conversation getOrCreate(UUID id) {
         synchronized (recent) {
             Conversation conversation = recent.computeIfAbsent(
                     id,
@@ -85,12 +90,6 @@ class Conversations {
             }
             return conversation;
         }
-    }
-
-    private List<String> others() {
-        return instances.addresses().keySet().stream()
-                .filter(instance -> !instance.equals(instances.self()))
-                .toList();
     }
 
     private static String path(UUID id, String resource) {

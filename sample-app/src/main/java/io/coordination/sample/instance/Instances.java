@@ -3,6 +3,7 @@ package io.coordination.sample.instance;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -13,13 +14,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param self the name of this instance
  * @param addresses the base URL of each instance, by name
- * @param timeout the timeout of requests to other instances
+ * @param timeout the timeout of requests to other instances. Their Actuator reports wait for up to 2 s for a store that
+ *     does not respond, so it must be longer than that.
  */
 @ConfigurationProperties("box-office")
 public record Instances(
         @DefaultValue("") String self,
         @DefaultValue Map<String, URI> addresses,
-        @DefaultValue("2s") Duration timeout) {
+        @DefaultValue("3s") Duration timeout) {
 
     public Instances {
         addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));
@@ -28,6 +30,11 @@ public record Instances(
                     + addresses.keySet() + ". Start it with --box=... and one of these names,"
                     + " or add its address to box-office.addresses.");
         }
+    }
+
+    /** The names of all instances except this one. */
+    public List<String> others() {
+        return addresses.keySet().stream().filter(name -> !name.equals(self)).toList();
     }
 
     /** The URL of this path and query on the given instance. */

@@ -6,6 +6,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -60,19 +61,27 @@ public class InstancesClient implements DisposableBean {
 
     /** Posts JSON to one instance, and waits for its response. A failure becomes the status 502. */
     public void post(String instance, String pathAndQuery, Object body) {
+        try {
+            postAsync(instance, pathAndQuery, body).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ResponseStatusException failure ? failure : e;
+        }
+    }
+
+    public CompletableFuture<?> postAsync(String instance, String pathAndQuery, Object body) {
         var request = HttpRequest.newBuilder(instances.address(instance, pathAndQuery))
                 .timeout(instances.timeout())
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(jsonMapper.writeValueAsString(body)))
                 .build();
-        boolean succeeded = send(request)
-                .handle((response, failure) -> failure == null && response.statusCode() == 200)
-                .join();
-        if (!succeeded) {
-            throw new ResponseStatusException(
-                    HttpStatus.BAD_GATEWAY,
-                    "The request to " + instance + " failed. Check that all instances are running.");
-        }
+        return send(request).handle((response, failure) -> {
+            if (failure != null || response.statusCode() != 200) {
+                throw new ResponseStatusException(
+                        HttpStatus.BAD_GATEWAY,
+                        "The request to " + instance + " failed. Check that all instances are running.");
+            }
+            return response;
+        });
     }
 
     /** Sends a request to one instance. The future fails if that instance does not respond. */

@@ -11,6 +11,10 @@ import io.coordination.sample.instance.Instances;
 import io.coordination.sample.instance.InstancesClient;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import io.coordination.peer.PeerLeaseStore;
+import io.coordination.spring.autoconfigure.CoordinationProperties;
+import java.net.URI;
+import java.util.Objects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +42,8 @@ class LinkController {
     private final ConnectionStateSynchronizer connections;
     private final InstanceCoordinator coordinator;
     private final @Nullable SwitchedTransport transport;
+    private final CoordinationProperties properties;
+    private final boolean votes;
     private final Instances instances;
     private final InstancesClient client;
 
@@ -46,12 +52,16 @@ class LinkController {
             ConnectionStateSynchronizer connections,
             InstanceCoordinator coordinator,
             ObjectProvider<SwitchedTransport> transport,
+            CoordinationProperties properties,
+            ObjectProvider<PeerLeaseStore> voter,
             Instances instances,
             InstancesClient client) {
         this.channel = channel;
         this.connections = connections;
         this.coordinator = coordinator;
         this.transport = transport.getIfAvailable();
+        this.properties = properties;
+        this.votes = voter.getIfAvailable() != null;
         this.instances = instances;
         this.client = client;
     }
@@ -68,12 +78,14 @@ class LinkController {
      *
      * @param links the state of its link to each other instance
      * @param leader null if it knows of no leader
+     * @param votes whether the instances vote on leases, so that a leader needs its links
      */
     record View(
             Map<String, MemberState> links,
             List<Connection> connections,
             @Nullable String leader,
             boolean leads,
+            boolean votes,
             boolean cutOff,
             boolean canBeCutOff) {}
 
@@ -95,6 +107,7 @@ class LinkController {
                         .toList(),
                 leader == null ? null : leader.process().nodeId(),
                 coordinator.isLeader(GROUP),
+                votes,
                 transport != null && transport.isCutOff(),
                 transport != null);
     }
@@ -104,16 +117,42 @@ class LinkController {
     void cutOff(
             @PathVariable String instance,
             @RequestParam(defaultValue = "${box-office.cut-off-seconds}") @Min(0) @Max(600) int seconds) {
+        SwitchedTransport switched = requireTransport();
+        requireKnown(instance);
+        if (instance.equals(instances.self())) {
+            switched.cutOffFor(Duration.ofSeconds(seconds));
+        } else {
+            client.post(instance, "/api/links/" + instance + "/cut?seconds=" + seconds, Map.of());
+        }
+    }
+
+    /** Cuts only the link between this instance and another one. */
+    @PostMapping("/{instance}/cut-link")
+    void cutLink(@PathVariable String instance, @RequestParam @Min(0) @Max(60) int seconds) {
+        block(instance, seconds);
+        client.post(instance, "/api/links/" + instances.self() + "/block?seconds=" + seconds, Map.of());
+    }
+
+    /** Called by the instance at the other end of a link that is cut. */
+    @PostMapping("/{instance}/block")
+    void block(@PathVariable String instance, @RequestParam @Min(0) @Max(60) int seconds) {
+        SwitchedTransport switched = requireTransport();
+        requireKnown(instance);
+        String address = Objects.requireNonNull(properties.peers().members().get(instance));
+        switched.blockFor(URI.create(address), Duration.ofSeconds(seconds));
+    }
+
+    private SwitchedTransport requireTransport() {
         if (transport == null) {
             throw new ResponseStatusException(
                     HttpStatus.FORBIDDEN,
                     "Links can be cut only while all instances share a JVM. Stop a process instead.");
         }
-        if (instance.equals(instances.self())) {
-            transport.cutOffFor(Duration.ofSeconds(seconds));
-        } else if (instances.addresses().containsKey(instance)) {
-            client.post(instance, "/api/links/" + instance + "/cut?seconds=" + seconds, Map.of());
-        } else {
+        return transport;
+    }
+
+    private void requireKnown(String instance) {
+        if (!instances.addresses().containsKey(instance)) {
             throw new ResponseStatusException(
                     HttpStatus.NOT_FOUND,
                     "The instance must be one of " + instances.addresses().keySet() + ".");

@@ -7,15 +7,18 @@ import io.coordination.channel.Transport;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A transport that can be cut off: it then closes all its WebSockets, and each new one as soon as it opens. */
+/** A transport whose links can be cut. It closes their WebSockets, and each new one as soon as it opens. */
 final class SwitchedTransport implements Transport {
 
     private final Transport transport;
-    private final Set<Pipe> openPipes = ConcurrentHashMap.newKeySet();
+    private final Map<Pipe, SwitchedListener> openPipes = new ConcurrentHashMap<>();
+
+    /** When each address may be dialed again, as a value of {@link System#nanoTime()}. */
+    private final Map<URI, Long> blockedUntil = new ConcurrentHashMap<>();
 
     /** A value of {@link System#nanoTime()}. */
     private volatile long cutOffUntil = System.nanoTime();
@@ -27,9 +30,21 @@ final class SwitchedTransport implements Transport {
     /** Replaces an earlier cut. Afterwards the starter opens the links again by itself. */
     void cutOffFor(Duration duration) {
         cutOffUntil = System.nanoTime() + duration.toNanos();
-        if (isCutOff()) {
-            openPipes.forEach(Pipe::close);
-        }
+        closeCutPipes();
+    }
+
+    /** Cuts the link to one instance. Either side may have opened it, so that instance must do the same. */
+    void blockFor(URI address, Duration duration) {
+        blockedUntil.put(address, System.nanoTime() + duration.toNanos());
+        closeCutPipes();
+    }
+
+    private void closeCutPipes() {
+        openPipes.forEach((pipe, listener) -> {
+            if (listener.isCut()) {
+                pipe.close();
+            }
+        });
     }
 
     boolean isCutOff() {
@@ -38,12 +53,12 @@ final class SwitchedTransport implements Transport {
 
     @Override
     public void listen(Acceptor acceptor) {
-        transport.listen(() -> new SwitchedListener(acceptor.accept()));
+        transport.listen(() -> new SwitchedListener(acceptor.accept(), null));
     }
 
     @Override
     public void dial(URI address, Pipe.Listener listener) {
-        transport.dial(address, new SwitchedListener(listener));
+        transport.dial(address, new SwitchedListener(listener, address));
     }
 
     @Override
@@ -54,19 +69,26 @@ final class SwitchedTransport implements Transport {
     private final class SwitchedListener implements Pipe.Listener {
 
         private final Pipe.Listener listener;
+        private final @Nullable URI dialed;
         private @Nullable Pipe pipe;
         private boolean isOpen;
 
-        SwitchedListener(Pipe.Listener listener) {
+        SwitchedListener(Pipe.Listener listener, @Nullable URI dialed) {
             this.listener = listener;
+            this.dialed = dialed;
+        }
+
+        boolean isCut() {
+            Long until = dialed == null ? null : blockedUntil.get(dialed);
+            return isCutOff() || (until != null && until - System.nanoTime() > 0);
         }
 
         @Override
         public void opened(Pipe opened) {
             pipe = opened;
             // Added before the check, so that a concurrent cut cannot miss the pipe
-            openPipes.add(opened);
-            isOpen = !isCutOff();
+            openPipes.put(opened, this);
+            isOpen = !isCut();
             if (isOpen) {
                 listener.opened(opened);
             } else {

@@ -14,11 +14,16 @@ class LockExceptionHandler {
 
     @ExceptionHandler
     ProblemDetail handleLockNotAcquired(LockNotAcquiredException e) {
-        return ProblemDetail.forStatusAndDetail(
-                e.reason() == LockNotAcquiredException.Reason.BUSY
-                        ? HttpStatus.CONFLICT
-                        : HttpStatus.SERVICE_UNAVAILABLE,
-                e.getMessage());
+        if (e.reason() != LockNotAcquiredException.Reason.BUSY) {
+            return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, e.getMessage());
+        }
+        String detail =
+                switch (e.resource().name()) {
+                    case "rush" -> "Another rush is running.";
+                    case "hold-demo" -> "This demonstration is already running.";
+                    default -> "Another buyer is at this seat. Try again.";
+                };
+        return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, detail);
     }
 
     @ExceptionHandler({LeaseLostException.class, StaleTokenException.class})

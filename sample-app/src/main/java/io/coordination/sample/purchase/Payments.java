@@ -40,7 +40,8 @@ class Payments {
 
     /**
      * Completes when the payment provider has responded. The provider ignores cancellation, so the card may be charged
-     * after the purchase has timed out. The fencing guard refuses the charge once another instance has run the refund.
+     * after the purchase has timed out. The transaction runs on the provider's thread, which is not fenced
+     * automatically. So the guard refuses the charge once another instance has run the refund.
      */
     @AtomicOperation(name = "charge", rollback = "refund", durable = true)
     CompletableFuture<Order> charge(Order order) {
@@ -61,7 +62,6 @@ class Payments {
      */
     @Transactional
     void refund(Order order) {
-        fencingGuard.check(locks.current().orElseThrow());
         int refunded = jdbc.sql("""
                         insert into payment (purchase, kind, seat_id, buyer, cents)
                         select purchase, 'REFUND', seat_id, buyer, -cents from payment

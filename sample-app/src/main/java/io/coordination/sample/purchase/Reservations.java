@@ -1,8 +1,6 @@
 package io.coordination.sample.purchase;
 
 import io.coordination.annotation.AtomicOperation;
-import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.lock.DistributedLockManager;
 import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.sample.news.SeatNewsReporter;
 import io.coordination.sample.sale.CheckThenActRepository;
@@ -16,8 +14,6 @@ class Reservations {
 
     private final CheckThenActRepository seats;
     private final JdbcClient jdbc;
-    private final DistributedLockManager locks;
-    private final JdbcFencingGuard fencingGuard;
     private final Timelines timelines;
     private final SeatNewsReporter newsReporter;
     private final OrderRepository orders;
@@ -25,15 +21,11 @@ class Reservations {
     Reservations(
             CheckThenActRepository seats,
             JdbcClient jdbc,
-            DistributedLockManager locks,
-            JdbcFencingGuard fencingGuard,
             Timelines timelines,
             SeatNewsReporter newsReporter,
             OrderRepository orders) {
         this.seats = seats;
         this.jdbc = jdbc;
-        this.locks = locks;
-        this.fencingGuard = fencingGuard;
         this.timelines = timelines;
         this.newsReporter = newsReporter;
         this.orders = orders;
@@ -42,7 +34,6 @@ class Reservations {
     @AtomicOperation(name = "reserve", rollback = "release", durable = true)
     @Transactional
     void reserve(Order order) {
-        fencingGuard.check(locks.current().orElseThrow());
         PurchaseRefusedException.throwUnlessSuccessful(
                 seats.reserveForPurchase(order.id(), order.seatId(), order.buyer()));
         orders.create(order);
@@ -60,7 +51,6 @@ class Reservations {
             // The reservation was never committed
             return;
         }
-        fencingGuard.check(locks.current().orElseThrow());
         int released = jdbc.sql("""
                         update seat set reserved_by = null, reserved_in = null
                         where id = :seat and reserved_in = :purchase""")

@@ -1,8 +1,6 @@
 package io.coordination.sample.purchase;
 
 import io.coordination.annotation.AtomicOperation;
-import io.coordination.jdbc.JdbcFencingGuard;
-import io.coordination.lock.DistributedLockManager;
 import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.sample.news.SeatNewsReporter;
 import io.coordination.sample.sale.CheckThenActRepository;
@@ -17,8 +15,6 @@ class Tickets {
 
     private final CheckThenActRepository seats;
     private final JdbcClient jdbc;
-    private final DistributedLockManager locks;
-    private final JdbcFencingGuard fencingGuard;
     private final Timelines timelines;
     private final SeatNewsReporter newsReporter;
     private final OrderRepository orders;
@@ -26,15 +22,11 @@ class Tickets {
     Tickets(
             CheckThenActRepository seats,
             JdbcClient jdbc,
-            DistributedLockManager locks,
-            JdbcFencingGuard fencingGuard,
             Timelines timelines,
             SeatNewsReporter newsReporter,
             OrderRepository orders) {
         this.seats = seats;
         this.jdbc = jdbc;
-        this.locks = locks;
-        this.fencingGuard = fencingGuard;
         this.timelines = timelines;
         this.newsReporter = newsReporter;
         this.orders = orders;
@@ -43,7 +35,6 @@ class Tickets {
     @AtomicOperation(name = "issue", rollback = "recall", durable = true)
     @Transactional
     void issue(Order order) {
-        fencingGuard.check(locks.current().orElseThrow());
         PurchaseRefusedException.throwUnlessSuccessful(seats.sell(order.seatId(), order.buyer(), order.id()));
         if (order.fault() == Fault.OUT_OF_PAPER) {
             throw new PurchaseRefusedException(
@@ -61,7 +52,6 @@ class Tickets {
      */
     @Transactional
     void recall(Order order) {
-        fencingGuard.check(locks.current().orElseThrow());
         int recalled = jdbc.sql("delete from sale where purchase = :purchase")
                 .param("purchase", order.id())
                 .update();

@@ -119,7 +119,7 @@ class RushTests {
                         .isEqualTo(HttpStatus.CONFLICT)
                         .expectBody()
                         .jsonPath("$.detail")
-                        .value(detail -> assertThat(detail.toString()).contains("\"rush\" was not acquired")));
+                        .isEqualTo("Another rush is running."));
     }
 
     @ParameterizedTest

@@ -114,6 +114,12 @@ final class BoxOfficePage {
         runWhenEnabled(css, () -> find(css).click());
     }
 
+    /** Sends the second click of a double click. */
+    void clickAgain(String css) {
+        executeScript(
+                "document.querySelector(arguments[0]).dispatchEvent(new MouseEvent('click', { detail: 2 }))", css);
+    }
+
     /**
      * Waits until the element is enabled, and runs the action. Redraws are paused meanwhile, as they could disable or
      * move it.

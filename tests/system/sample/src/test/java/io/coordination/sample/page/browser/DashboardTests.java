@@ -141,6 +141,24 @@ class DashboardTests {
     }
 
     @Test
+    void chartOfFailuresLeadsToThem() {
+        page.awaitText("chart-failures", "Show");
+
+        page.find("#chart-failures button").sendKeys(Keys.ENTER);
+
+        page.awaitText("foundOperations", LONG_KEY + ".* failed");
+        assertThat(page.text("foundOperations")).doesNotContain("running", "succeeded");
+        assertThat(List.of("durableOperations", "storedDeadLetters", "deadLetters"))
+                .allSatisfy(card -> assertThat(page.text(card)).as(card).contains(LONG_KEY));
+        assertThat(page.text("navigation")).doesNotContain("Jobs", "Timers");
+    }
+
+    @Test
+    void currentOperationsShowTheirPriority() {
+        page.awaitText("operations", "running medium");
+    }
+
+    @Test
     void searchReachesBeyondTheDisplayedRowsOfAnotherInstance() throws InterruptedException {
         for (int i = 0; i < 20; i++) {
             shop.instance(3)

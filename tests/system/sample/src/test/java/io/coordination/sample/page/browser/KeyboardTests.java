@@ -100,7 +100,7 @@ class KeyboardTests {
         assertThat(page.count(seatSelector(12) + "[aria-pressed=true]")).isEqualTo(1);
         assertThat(page.text("#choice")).isEqualTo("Seat B1 is free.");
 
-        page.press(Keys.TAB, Keys.SPACE);
+        page.press(Keys.TAB, Keys.TAB, Keys.SPACE);
         page.eventually().untilAsserted(() -> {
             assertThat(page.text("#choice")).isEqualTo("Seat B1 is reserved for you for 2 minutes.");
             assertThat(page.count("#reserve[aria-disabled=true]")).isEqualTo(1);
@@ -129,10 +129,10 @@ class KeyboardTests {
                                 "a[href='actuator/metrics/coordination.lock.acquire?tag=name:seat']",
                                 "#hold");
                     case "purchases" ->
-                        List.of("#buyer", seatSelector(0), "#reserve", "#buy", "#release", "#fault", "#crash");
+                        List.of("#buyer", seatSelector(0), "#fault", "#reserve", "#buy", "#release", "#crash");
                     case "queue" -> List.of("#print", "a[href='actuator/metrics/coordination.operation.queued']");
-                    case "order" -> List.of("#ask", "#delay");
-                    case "state" -> List.of("#expired-card", "#no-paper", "#pay", "#refund");
+                    case "order" -> List.of("#ask", "#ask-listener", "#delay");
+                    case "state" -> List.of("#expired-card", "#no-paper", "#pay", "#pay-twice", "#refund");
                     default -> List.of("#cut");
                 });
         stops.add("a[href='actuator/coordination']");

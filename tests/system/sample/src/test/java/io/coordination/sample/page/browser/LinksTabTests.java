@@ -42,6 +42,7 @@ class LinksTabTests {
                     .anyMatch(line -> line.endsWith("(last known)"))
                     .noneMatch(line -> line.endsWith(" UP"));
             assertThat(page.count("#instances [data-state=up]")).isEqualTo(2);
+            assertThat(page.text("#cut-hint")).isEmpty();
         });
 
         page.click("#cut");

@@ -37,6 +37,19 @@ class OrderTabTests {
         });
     }
 
+    @Test
+    void listenerGetsTheQuestionFirstAlthoughItsLinkIsCut(BoxOfficePage page) {
+        page.openTab("order");
+        page.enterText("#delay", "1");
+        page.click("#ask-listener");
+
+        page.eventually().untilAsserted(() -> {
+            assertThat(page.texts(THIRD_INSTANCE + "b"))
+                    .containsExactly("Delivered: “Is seat B4 free?”", "Delivered: “Yes, it is.”");
+            assertThat(page.text("#order-result")).isEqualTo("The listener on box-c got the question first.");
+        });
+    }
+
     private static void ask(BoxOfficePage page, String delaySeconds) {
         page.openTab("order");
         page.enterText("#delay", delaySeconds);

@@ -14,6 +14,12 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @BrowserTest
 class PhoneTests {
 
+    private static final String CODE_FOLLOWS_RESULTS = """
+            const tops = (css) => [...document.querySelectorAll(`main > :not([hidden]) ${css}`)]
+              .map((node) => node.getBoundingClientRect().top);
+            return Math.min(...tops('.listing')) > Math.max(...tops('.panel'));
+            """;
+
     @Autowired
     RestTestClient http;
 
@@ -37,6 +43,7 @@ class PhoneTests {
                 assertThat(widths).containsExactly((long) width, (long) width);
                 assertThat(page.<List<String>>runWithScriptFile("reach.js", "return overflowing()"))
                         .isEmpty();
+                assertThat(page.<Boolean>executeScript(CODE_FOLLOWS_RESULTS)).as(tab).isTrue();
             }
         }
     }

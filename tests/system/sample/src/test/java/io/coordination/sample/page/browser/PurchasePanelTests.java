@@ -27,6 +27,8 @@ class PurchasePanelTests {
     void showsEachStepOfAPurchase(BoxOfficePage page) {
         page.openTab("purchases");
         selectSeat(page, 40);
+        page.clickAgain("#buy");
+        assertThat(page.text("#choice")).isEqualTo("Seat D5 is free.");
         buy(page, "NONE");
 
         page.eventually().untilAsserted(() -> {

@@ -91,7 +91,7 @@ class RushPanelTests {
                 .untilAsserted(() ->
                         assertThat(page.descriptionList("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
 
-        assertThat(page.text("#with-lock .problem")).contains("\"rush\" was not acquired");
+        assertThat(page.text("#with-lock .problem")).isEqualTo("Another rush is running.");
         page.expectFailedRequests("/api/rush?");
 
         runRush(page, "#without-lock");
