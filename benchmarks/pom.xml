@@ -23,10 +23,10 @@
 
     <properties>
         <curator.version>5.9.0</curator.version>
-        <db-scheduler.version>16.7.1</db-scheduler.version>
+        <db-scheduler.version>16.12.0</db-scheduler.version>
         <dbos.version>1.1.0-m6</dbos.version>
         <hazelcast.version>5.7.0</hazelcast.version>
-        <jgroups.version>5.5.7.Final</jgroups.version>
+        <jgroups.version>5.5.9.Final</jgroups.version>
         <modulith.version>2.1.1</modulith.version>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.source.skip>true</maven.source.skip>

@@ -93,7 +93,7 @@
             <!-- Always active in Maven, and ignored by Gradle; see lowest.spring-boot.version -->
             <id>managed-versions</id>
             <activation>
-                <jdk>[17,)</jdk>
+                <jdk>[25,)</jdk>
             </activation>
             <dependencies>
                 <dependency>

@@ -21,6 +21,7 @@ s#spring\.autoconfigure\.exclude=#&org.springframework.boot.autoconfigure.data.r
 s#AutoConfiguration, -XX#AutoConfiguration -XX#
 
 # Moved types
+s#\bNameGenerator\b#ClassNameGenerator#g
 s#boot\.cache\.actuate\.endpoint\.#boot.actuate.cache.#g
 s#boot\.jdbc\.autoconfigure\.DataSourceInitialization#boot.autoconfigure.sql.init.SqlInitialization#g
 s#DataSourceInitializationAutoConfiguration#SqlInitializationAutoConfiguration#g

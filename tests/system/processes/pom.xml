@@ -109,10 +109,5 @@
             <artifactId>stomp__stompjs</artifactId>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>org.webjars.npm</groupId>
-            <artifactId>ws</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 </project>

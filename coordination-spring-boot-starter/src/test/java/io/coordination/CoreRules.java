@@ -3,14 +3,12 @@ package io.coordination;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.coordination.ProductClasses.CORE;
 
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import java.time.Clock;
 import java.util.Collections;
 import java.util.Timer;
@@ -64,11 +62,6 @@ abstract class CoreRules {
     @Test
     void packagesAreFreeOfCycles() {
         slices().matching("io.coordination.(*)..").should().beFreeOfCycles().check(CORE);
-    }
-
-    @Test
-    void noMethodIsSynchronized() {
-        noMethods().should().haveModifier(JavaModifier.SYNCHRONIZED).check(CORE);
     }
 
     private static boolean readsClock(JavaAccess<?> access) {

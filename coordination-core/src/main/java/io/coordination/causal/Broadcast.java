@@ -264,18 +264,15 @@ final class Broadcast {
     }
 
     private void onReceived(ProcessId from, SyncMessage message, long now) {
-        if (message instanceof Published published) {
-            incomingMessages.receive(from, published, joinProtocol.isJoined(), now);
-        } else if (message instanceof Digest digest) {
-            onDigest(from, digest, now);
-        } else if (message instanceof ResendRequest request) {
-            gapRepair.respond(from, request);
-        } else if (message instanceof Forgotten forgotten) {
-            onForgotten(from, forgotten, now);
-        } else if (message instanceof CutRequest request && remoteProcess(from, now) != null) {
-            cutRequests.onRequest(from, request, phase(), now);
-        } else if (message instanceof CutPart part && joinProtocol.receivePart(from, part, now)) {
-            onJoined(now);
+        switch (message) {
+            case Published published -> incomingMessages.receive(from, published, joinProtocol.isJoined(), now);
+            case Digest digest -> onDigest(from, digest, now);
+            case ResendRequest request -> gapRepair.respond(from, request);
+            case Forgotten forgotten -> onForgotten(from, forgotten, now);
+            case CutRequest request
+            when remoteProcess(from, now) != null -> cutRequests.onRequest(from, request, phase(), now);
+            case CutPart part when joinProtocol.receivePart(from, part, now) -> onJoined(now);
+            default -> {}
         }
     }
 

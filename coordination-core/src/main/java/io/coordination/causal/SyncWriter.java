@@ -52,26 +52,27 @@ final class SyncWriter extends WireWriter {
     static Body write(ProcessId self, SyncMessage message) {
         int payloadLength = message instanceof Published published ? published.bytes() : 0;
         SyncWriter writer = new SyncWriter(self, Body.LONGEST, TYPICAL_OVERHEAD_BYTES + payloadLength);
-        if (message instanceof Published published) {
-            writer.writePublished(published);
-        } else if (message instanceof Digest digest) {
-            writer.writeDigest(digest);
-        } else if (message instanceof ResendRequest request) {
-            writer.writeResendRequest(request);
-        } else if (message instanceof Forgotten forgotten) {
-            writer.octet(FORGOTTEN);
-            writer.writeMessageId(forgotten.sender(), forgotten.last());
-        } else if (message instanceof CutRequest request) {
-            writer.octet(CUT_REQUEST);
-            writer.signed(request.attempt());
-            writer.number(request.part(), SyncMessage.MAX_PARTS);
-            writer.writeProcessNumbers(request.delivered());
-        } else if (message instanceof CutPart part) {
-            writer.octet(CUT_PART);
-            writer.signed(part.attempt());
-            writer.number(part.part(), SyncMessage.MAX_PARTS);
-            writer.number(part.parts(), SyncMessage.MAX_PARTS);
-            writer.bytes(part.bytes());
+        switch (message) {
+            case Published published -> writer.writePublished(published);
+            case Digest digest -> writer.writeDigest(digest);
+            case ResendRequest request -> writer.writeResendRequest(request);
+            case Forgotten forgotten -> {
+                writer.octet(FORGOTTEN);
+                writer.writeMessageId(forgotten.sender(), forgotten.last());
+            }
+            case CutRequest request -> {
+                writer.octet(CUT_REQUEST);
+                writer.signed(request.attempt());
+                writer.number(request.part(), SyncMessage.MAX_PARTS);
+                writer.writeProcessNumbers(request.delivered());
+            }
+            case CutPart part -> {
+                writer.octet(CUT_PART);
+                writer.signed(part.attempt());
+                writer.number(part.part(), SyncMessage.MAX_PARTS);
+                writer.number(part.parts(), SyncMessage.MAX_PARTS);
+                writer.bytes(part.bytes());
+            }
         }
         return writer.body();
     }

@@ -71,36 +71,44 @@ public final class FrameCodec extends WireReader {
     }
 
     static void write(Frame frame, WireWriter writer) {
-        if (frame instanceof Frame.Hello hello) {
-            writer.octet(HELLO);
-            write(hello.greeting(), writer);
-        } else if (frame instanceof Frame.Welcome welcome) {
-            writer.octet(WELCOME);
-            write(welcome.greeting(), writer);
-            writer.text(welcome.proof(), MAX_TEXT_LENGTH);
-        } else if (frame instanceof Frame.Proof proof) {
-            writer.octet(PROOF);
-            writer.text(proof.proof(), MAX_TEXT_LENGTH);
-        } else if (frame instanceof Frame.Accepted) {
-            writer.octet(ACCEPTED);
-        } else if (frame instanceof Frame.Refused refused) {
-            writer.octet(REFUSED);
-            writer.text(refused.reason(), MAX_TEXT_LENGTH);
-        } else if (frame instanceof Frame.Message message) {
-            writer.octet(MESSAGE);
-            writer.signed(message.number());
-            writer.text(message.destination().name(), MAX_TEXT_LENGTH);
-            writer.bytes(message.body());
-        } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            writer.octet(ACKNOWLEDGED);
-            writer.signed(acknowledged.number());
-        } else if (frame instanceof Frame.Ping ping) {
-            writer.octet(PING);
-            writer.signed(ping.stamp());
-        } else if (frame instanceof Frame.Pong pong) {
-            writer.octet(PONG);
-            writer.signed(pong.echo());
-            writer.signed(pong.wallMicros());
+        switch (frame) {
+            case Frame.Hello hello -> {
+                writer.octet(HELLO);
+                write(hello.greeting(), writer);
+            }
+            case Frame.Welcome welcome -> {
+                writer.octet(WELCOME);
+                write(welcome.greeting(), writer);
+                writer.text(welcome.proof(), MAX_TEXT_LENGTH);
+            }
+            case Frame.Proof proof -> {
+                writer.octet(PROOF);
+                writer.text(proof.proof(), MAX_TEXT_LENGTH);
+            }
+            case Frame.Accepted _ -> writer.octet(ACCEPTED);
+            case Frame.Refused refused -> {
+                writer.octet(REFUSED);
+                writer.text(refused.reason(), MAX_TEXT_LENGTH);
+            }
+            case Frame.Message message -> {
+                writer.octet(MESSAGE);
+                writer.signed(message.number());
+                writer.text(message.destination().name(), MAX_TEXT_LENGTH);
+                writer.bytes(message.body());
+            }
+            case Frame.Acknowledged acknowledged -> {
+                writer.octet(ACKNOWLEDGED);
+                writer.signed(acknowledged.number());
+            }
+            case Frame.Ping ping -> {
+                writer.octet(PING);
+                writer.signed(ping.stamp());
+            }
+            case Frame.Pong pong -> {
+                writer.octet(PONG);
+                writer.signed(pong.echo());
+                writer.signed(pong.wallMicros());
+            }
         }
     }
 

@@ -231,36 +231,40 @@ final class Link {
                     Cause.MALFORMED,
                     "it sent " + frame.getClass().getSimpleName() + " while the link was " + state.name() + ".");
         }
-        if (frame instanceof Frame.Message message) {
-            messages.add(message);
-            if (message.lane() == Lane.DATA) {
-                outgoing.acknowledge(message);
+        switch (frame) {
+            case Frame.Message message -> {
+                messages.add(message);
+                if (message.lane() == Lane.DATA) {
+                    outgoing.acknowledge(message);
+                }
             }
-        } else if (frame instanceof Frame.Ping ping) {
-            outgoing.pong = new Frame.Pong(ping.stamp(), now.micros());
-        } else if (frame instanceof Frame.Pong pong) {
-            handlePong(pong, now);
-        } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            if (!outgoing.onAcknowledged(acknowledged.number())) {
-                throw new LinkRefusedException(Cause.MALFORMED, "it acknowledged a message that was never sent.");
+            case Frame.Ping ping -> outgoing.pong = new Frame.Pong(ping.stamp(), now.micros());
+            case Frame.Pong pong -> handlePong(pong, now);
+            case Frame.Acknowledged acknowledged -> {
+                if (!outgoing.onAcknowledged(acknowledged.number())) {
+                    throw new LinkRefusedException(Cause.MALFORMED, "it acknowledged a message that was never sent.");
+                }
             }
-        } else if (frame instanceof Frame.Hello hello) {
-            outgoing.enqueueControl(handshake.respond(hello, now));
-            cipher = handshake.cipherAfterHello(Role.ACCEPTOR);
-            state = LinkState.WELCOMED;
-        } else if (frame instanceof Frame.Welcome welcome) {
-            outgoing.enqueueControl(handshake.respond(welcome, dialedNodeId, now));
-            state = LinkState.PROVED;
-        } else if (frame instanceof Frame.Proof proof) {
-            handshake.verifyProof(proof.proof(), Role.DIALER);
-            listener.admit(handshake.remoteProcess());
-            outgoing.enqueueControl(new Frame.Accepted());
-            onUp(now);
-        } else if (frame instanceof Frame.Accepted) {
-            listener.admit(handshake.remoteProcess());
-            onUp(now);
-        } else if (frame instanceof Frame.Refused refused) {
-            end(null, refused.reason(), true);
+            case Frame.Hello hello -> {
+                outgoing.enqueueControl(handshake.respond(hello, now));
+                cipher = handshake.cipherAfterHello(Role.ACCEPTOR);
+                state = LinkState.WELCOMED;
+            }
+            case Frame.Welcome welcome -> {
+                outgoing.enqueueControl(handshake.respond(welcome, dialedNodeId, now));
+                state = LinkState.PROVED;
+            }
+            case Frame.Proof proof -> {
+                handshake.verifyProof(proof.proof(), Role.DIALER);
+                listener.admit(handshake.remoteProcess());
+                outgoing.enqueueControl(new Frame.Accepted());
+                onUp(now);
+            }
+            case Frame.Accepted _ -> {
+                listener.admit(handshake.remoteProcess());
+                onUp(now);
+            }
+            case Frame.Refused refused -> end(null, refused.reason(), true);
         }
     }
 

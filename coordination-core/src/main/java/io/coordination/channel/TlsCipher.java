@@ -116,18 +116,17 @@ final class TlsCipher implements LinkCipher {
 
     @Override
     public List<Frame> decrypt(Frame frame) throws LinkRefusedException {
-        if (frame instanceof Frame.Message message && message.destination().equals(TLS)) {
-            return read(message.body());
-        } else if (frame instanceof Frame.Refused refused && !hasDecryptedData) {
+        return switch (frame) {
+            case Frame.Message message when message.destination().equals(TLS) -> read(message.body());
             // The remote end may have no TLS session in which to send the reason
-            return List.of(new Frame.Refused(LinkRefusedException.sanitizeUnauthenticated(refused.reason())));
-        } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof) {
-            return List.of();
-        } else if (frame instanceof Frame.Accepted && hasDecryptedData) {
+            case Frame.Refused refused
+            when !hasDecryptedData ->
+                List.of(new Frame.Refused(LinkRefusedException.sanitizeUnauthenticated(refused.reason())));
+            case Frame.Welcome _, Frame.Proof _ -> List.of();
             // Allowed only after decrypting data, because this frame lifts the pipe's limits for unauthenticated input
-            return List.of();
-        }
-        throw LinkRefusedException.tamperedInTransit();
+            case Frame.Accepted _ when hasDecryptedData -> List.of();
+            default -> throw LinkRefusedException.tamperedInTransit();
+        };
     }
 
     private List<Frame> read(Body records) throws LinkRefusedException {

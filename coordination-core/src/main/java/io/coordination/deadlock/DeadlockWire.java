@@ -64,7 +64,7 @@ final class DeadlockWire {
             if (sizeProbe.length() > MAX_ENTRY_BYTES) {
                 continue;
             }
-            if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + sizeProbe.length() > Body.LONGEST) {
+            if (bodies.isEmpty() || bodies.getLast().length() + sizeProbe.length() > Body.LONGEST) {
                 if (bodies.size() == MAX_BODIES) {
                     break;
                 }
@@ -72,7 +72,7 @@ final class DeadlockWire {
                 headerWriter.accept(next);
                 bodies.add(next);
             }
-            write.accept(bodies.get(bodies.size() - 1), entry);
+            write.accept(bodies.getLast(), entry);
         }
         return bodies.stream().map(WireWriter::body).toList();
     }

@@ -230,7 +230,7 @@ final class KeyAssignment {
         // Unread rows are due no earlier than the last row that was read
         List<KeyRow> earliest = snapshot.earliest();
         Stream<KeyRow> unread = earliest.size() > poll.maxKeys() && !deletedKeys.isEmpty()
-                ? Stream.of(earliest.get(earliest.size() - 1))
+                ? Stream.of(earliest.getLast())
                 : Stream.empty();
         return Stream.concat(
                         rows.values().stream().filter(row -> !poll.heldKeys().contains(row.key())), unread)

@@ -114,7 +114,7 @@ final class SharedListener<T> implements LogListener {
             if (entry.position() != gap.to() + 1 || invoker.wants(entry)) {
                 gapToPass.set(gap);
                 // The polls go on to the end of the log
-                unwanted.set(page.size() == TopicScanner.PAGE_SIZE ? null : Gap.after(page.get(page.size() - 1)));
+                unwanted.set(page.size() == TopicScanner.PAGE_SIZE ? null : Gap.after(page.getLast()));
                 stepper.act(dispatcher::wake);
                 return;
             }

@@ -377,19 +377,19 @@ final class Election {
     }
 
     void onMessage(ProcessId from, ElectionMessage message) {
-        if (message instanceof Call call && call.number() >= number) {
-            onCallForCandidates(from, call);
-        } else if (message instanceof CallResponse response) {
-            ballot.add(from, response);
-            countResponses();
-        } else if (message instanceof Decided decided && decided.number() >= number) {
-            onDecided(from, decided);
-        } else if (message instanceof Declined declined && declined.number() == number && backoff.isReservedFor(from)) {
-            onLeaseNotAcquired(from + " declined the lease");
-        } else if (message instanceof LeaderReport report) {
-            onLeaderReport(from, report);
-        } else if (message instanceof Resigned resigned && resigned.term() >= view.term()) {
-            onResigned(from, resigned);
+        switch (message) {
+            case Call call when call.number() >= number -> onCallForCandidates(from, call);
+            case CallResponse response -> {
+                ballot.add(from, response);
+                countResponses();
+            }
+            case Decided decided when decided.number() >= number -> onDecided(from, decided);
+            case Declined declined
+            when declined.number() == number && backoff.isReservedFor(from) ->
+                onLeaseNotAcquired(from + " declined the lease");
+            case LeaderReport report -> onLeaderReport(from, report);
+            case Resigned resigned when resigned.term() >= view.term() -> onResigned(from, resigned);
+            default -> {}
         }
     }
 

@@ -33,31 +33,34 @@ final class ElectionWire {
         Writer writer = new Writer();
         writer.text(envelope.group(), GroupSettings.MAX_NAME_LENGTH);
         ElectionMessage message = envelope.message();
-        if (message instanceof Call call) {
-            writer.writeHeader(0, call.number());
-        } else if (message instanceof CallResponse response) {
-            writer.writeHeader(1, response.number());
-            writer.writePriority(response.priority());
-            writer.bytes(response.clock().toBytes());
-            writer.signed(response.startedAt());
-            writer.signed(response.load());
-        } else if (message instanceof Decided decided) {
-            writer.writeHeader(2, decided.number());
-            writer.number(decided.candidates().size(), ElectionResult.MOST_CANDIDATES);
-            decided.candidates().forEach(writer::writeCandidate);
-            writer.number(decided.endedTerm(), MAX_NUMBER);
-        } else if (message instanceof Declined declined) {
-            writer.writeHeader(3, declined.number());
-        } else if (message instanceof LeaderReport report) {
-            writer.octet(4);
-            writer.writePriority(report.priority());
-            writer.octet(report.canReachLeader() ? 1 : 0);
-            writer.writeProcess(report.leader());
-            writer.number(report.term(), MAX_NUMBER);
-            writer.number(report.ageMillis(), MAX_NUMBER);
-        } else if (message instanceof Resigned resigned) {
-            writer.writeHeader(5, resigned.term());
-            writer.writeProcess(resigned.next());
+        switch (message) {
+            case Call call -> writer.writeHeader(0, call.number());
+            case CallResponse response -> {
+                writer.writeHeader(1, response.number());
+                writer.writePriority(response.priority());
+                writer.bytes(response.clock().toBytes());
+                writer.signed(response.startedAt());
+                writer.signed(response.load());
+            }
+            case Decided decided -> {
+                writer.writeHeader(2, decided.number());
+                writer.number(decided.candidates().size(), ElectionResult.MOST_CANDIDATES);
+                decided.candidates().forEach(writer::writeCandidate);
+                writer.number(decided.endedTerm(), MAX_NUMBER);
+            }
+            case Declined declined -> writer.writeHeader(3, declined.number());
+            case LeaderReport report -> {
+                writer.octet(4);
+                writer.writePriority(report.priority());
+                writer.octet(report.canReachLeader() ? 1 : 0);
+                writer.writeProcess(report.leader());
+                writer.number(report.term(), MAX_NUMBER);
+                writer.number(report.ageMillis(), MAX_NUMBER);
+            }
+            case Resigned resigned -> {
+                writer.writeHeader(5, resigned.term());
+                writer.writeProcess(resigned.next());
+            }
         }
         return writer.body();
     }

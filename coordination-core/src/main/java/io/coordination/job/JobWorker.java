@@ -94,10 +94,8 @@ final class JobWorker {
     }
 
     /** Reads or changes the state machines without requesting a round. */
-    <T extends @Nullable Object> T withLock(Function<ClockReading, T> action) {
-        synchronized (this) {
-            return action.apply(clock.at(time.nanos()));
-        }
+    synchronized <T extends @Nullable Object> T withLock(Function<ClockReading, T> action) {
+        return action.apply(clock.at(time.nanos()));
     }
 
     /** Changes the state machines and requests a round. */

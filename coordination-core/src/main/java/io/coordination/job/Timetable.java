@@ -193,7 +193,7 @@ final class Timetable {
         if (latest.isEmpty()) {
             return null;
         }
-        Instant last = latest.get(latest.size() - 1);
+        Instant last = latest.getLast();
         boolean isMissed = last.isBefore(startTime) || !last.isAfter(missedUntil);
         if (catchUp == 0) {
             // A fixed-rate tick is never missed, because its period has not ended yet

@@ -53,7 +53,7 @@ record StoredAttempt(List<StoredStep> steps) {
     /** Returns the stored result of a step, or an empty string if there is none. */
     String resultOf(StoredStep step) {
         End end = step.end();
-        StoredStep last = steps.get(steps.size() - 1);
+        StoredStep last = steps.getLast();
         return step.intent().isRoot() && last.intent().isResultOfRoot()
                 ? last.intent().arguments()
                 : end == null ? "" : end.result();

@@ -240,7 +240,9 @@ final class BlockedHolders implements LongWaits {
 
     private List<Hold> findCertainHolds(Resource resource) {
         Grant grant = findValidGrant(resource);
-        return grant == null || (grant.isFrameless && !grant.isConfined) ? List.of() : findLongHolds(resource, grant);
+        return grant == null || (grant.isWithoutFrame && !grant.isConfined)
+                ? List.of()
+                : findLongHolds(resource, grant);
     }
 
     private List<Hold> findPossibleHolds(Resource resource) {
@@ -249,7 +251,7 @@ final class BlockedHolders implements LongWaits {
     }
 
     private List<Hold> findLongHolds(Resource resource, Grant grant) {
-        List<Thread> threads = grant.isFrameless
+        List<Thread> threads = grant.isWithoutFrame
                 ? List.of(Objects.requireNonNull(grant.waiter.thread))
                 : grant.frames().holders();
         return findBlockedHolds(resource, threads).stream()

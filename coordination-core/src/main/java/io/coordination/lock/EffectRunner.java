@@ -49,36 +49,32 @@ final class EffectRunner {
         if (Placeholder.tryHandle(effect)) {
             return;
         }
-        if (effect instanceof Effect.Acquire acquire) {
-            requestLease(acquire.request(), response -> onAcquireResponse(acquire.request(), response));
-        } else if (effect instanceof Effect.Renew renew) {
-            renew(renew.request());
-        } else if (effect instanceof Effect.Release release) {
-            release(release.resource(), release.ticket());
-        } else if (effect instanceof Effect.Confirm confirm) {
-            confirm.confirmation().complete(confirm.isConfirmed());
-        } else if (effect instanceof Effect.DeliverGrant deliverGrant) {
-            deliverGrant(deliverGrant.grant());
-        } else if (effect instanceof Effect.Refuse refuse) {
-            counters.onWaitEnded();
-            reject(refuse.waiter(), refuse.refusal(), refuse.at());
-        } else if (effect instanceof Effect.Waiting waiting) {
-            Waiter waiter = waiting.waiter();
-            log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
-            waiter.onWaiting();
-            observers.tell(observer -> observer.waiting(waiter.resource));
-        } else if (effect instanceof Effect.WaitAbandoned abandoned) {
-            counters.onWaitEnded();
-            log.debug("{} no longer waits for {}", abandoned.waiter().holder, abandoned.waiter().resource);
-            reportNotAcquired(abandoned.waiter(), null, abandoned.at());
-        } else if (effect instanceof Effect.AtRisk atRisk) {
-            reportAtRisk(atRisk.grant(), atRisk.cause());
-        } else if (effect instanceof Effect.LongHoldWarning longHold) {
-            warnAboutLongHold(longHold.grant());
-        } else if (effect instanceof Effect.HoldUnconfirmed unconfirmed) {
-            warnHoldUnconfirmed(unconfirmed.grant());
-        } else if (effect instanceof Effect.Ended ended) {
-            onGrantEnded(ended.grant());
+        switch (effect) {
+            case Effect.Acquire acquire ->
+                requestLease(acquire.request(), response -> onAcquireResponse(acquire.request(), response));
+            case Effect.Renew renew -> renew(renew.request());
+            case Effect.Release release -> release(release.resource(), release.ticket());
+            case Effect.Confirm confirm -> confirm.confirmation().complete(confirm.isConfirmed());
+            case Effect.DeliverGrant deliverGrant -> deliverGrant(deliverGrant.grant());
+            case Effect.Refuse refuse -> {
+                counters.onWaitEnded();
+                reject(refuse.waiter(), refuse.refusal(), refuse.at());
+            }
+            case Effect.Waiting waiting -> {
+                Waiter waiter = waiting.waiter();
+                log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
+                waiter.onWaiting();
+                observers.tell(observer -> observer.waiting(waiter.resource));
+            }
+            case Effect.WaitAbandoned abandoned -> {
+                counters.onWaitEnded();
+                log.debug("{} no longer waits for {}", abandoned.waiter().holder, abandoned.waiter().resource);
+                reportNotAcquired(abandoned.waiter(), null, abandoned.at());
+            }
+            case Effect.AtRisk atRisk -> reportAtRisk(atRisk.grant(), atRisk.cause());
+            case Effect.LongHoldWarning longHold -> warnAboutLongHold(longHold.grant());
+            case Effect.HoldUnconfirmed unconfirmed -> warnHoldUnconfirmed(unconfirmed.grant());
+            case Effect.Ended ended -> onGrantEnded(ended.grant());
         }
     }
 

@@ -57,9 +57,9 @@ final class Grant implements WaitOutcome {
      * Whether the thread that blocked for this grant is assumed to be its holder, because its handle is open and no
      * {@link LeaseFrame} was entered. Not volatile, because it is read only after a long wait.
      */
-    boolean isFrameless;
+    boolean isWithoutFrame;
 
-    /** Whether a frameless lease is known to stay with its thread. */
+    /** Whether a lease without a frame is known to stay with its thread. */
     boolean isConfined;
 
     private volatile @Nullable Object fenceState;
@@ -98,13 +98,11 @@ final class Grant implements WaitOutcome {
         return storeLease.token(handOverCount);
     }
 
-    LossListeners lossListeners() {
-        synchronized (this) {
-            if (lossListeners == null) {
-                lossListeners = new LossListeners();
-            }
-            return lossListeners;
+    synchronized LossListeners lossListeners() {
+        if (lossListeners == null) {
+            lossListeners = new LossListeners();
         }
+        return lossListeners;
     }
 
     /** Called before this grant is delivered. */
@@ -112,23 +110,19 @@ final class Grant implements WaitOutcome {
         predecessorFenceState = predecessor.fenceState;
     }
 
-    Object fenceState(Function<@Nullable Object, Object> factory) {
-        synchronized (this) {
-            if (fenceState == null) {
-                fenceState = factory.apply(predecessorFenceState);
-                predecessorFenceState = null;
-            }
-            return fenceState;
+    synchronized Object fenceState(Function<@Nullable Object, Object> factory) {
+        if (fenceState == null) {
+            fenceState = factory.apply(predecessorFenceState);
+            predecessorFenceState = null;
         }
+        return fenceState;
     }
 
-    GrantFrames frames() {
-        synchronized (this) {
-            if (frames == null) {
-                frames = new GrantFrames();
-            }
-            return frames;
+    synchronized GrantFrames frames() {
+        if (frames == null) {
+            frames = new GrantFrames();
         }
+        return frames;
     }
 
     LeaseState state() {

@@ -21,18 +21,14 @@ final class GrantFrames {
         boolean isHoldingGrant();
     }
 
-    void add(Thread thread, Entry frame) {
-        synchronized (this) {
-            byThread.computeIfAbsent(thread, key -> new LinkedHashSet<>(2)).add(frame);
-        }
+    synchronized void add(Thread thread, Entry frame) {
+        byThread.computeIfAbsent(thread, key -> new LinkedHashSet<>(2)).add(frame);
     }
 
-    void remove(Thread thread, Entry frame) {
-        synchronized (this) {
-            Set<Entry> frames = byThread.get(thread);
-            if (frames != null && frames.remove(frame) && frames.isEmpty()) {
-                byThread.remove(thread);
-            }
+    synchronized void remove(Thread thread, Entry frame) {
+        Set<Entry> frames = byThread.get(thread);
+        if (frames != null && frames.remove(frame) && frames.isEmpty()) {
+            byThread.remove(thread);
         }
     }
 

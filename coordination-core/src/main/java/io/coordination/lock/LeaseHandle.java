@@ -325,7 +325,7 @@ final class LeaseHandle implements FenceableLease {
     LeaseFrame pushFrame(OnLost onLost) {
         // From now on, only a LeaseFrame identifies the holding thread: a lease that outlives its frame belongs to
         // asynchronous work
-        grant.isFrameless = false;
+        grant.isWithoutFrame = false;
         return manager.frames.push(this, onLost);
     }
 
@@ -427,9 +427,9 @@ final class LeaseHandle implements FenceableLease {
         threadClosedCount = manager.frames.countHandle();
         // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
-        grant.isFrameless = true;
+        grant.isWithoutFrame = true;
         if (isFenced() || ignoresConfiguredFencing()) {
-            manager.frames.addFrameless(this);
+            manager.frames.addWithoutFrame(this);
         }
     }
 
@@ -445,7 +445,7 @@ final class LeaseHandle implements FenceableLease {
         }
         closedBy = RunningBody.thread();
         if (threadClosedCount != null) {
-            grant.isFrameless = false;
+            grant.isWithoutFrame = false;
             threadClosedCount.incrementAndGet();
             manager.frames.notifyListeners();
         }

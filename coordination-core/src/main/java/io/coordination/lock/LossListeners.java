@@ -35,10 +35,8 @@ final class LossListeners {
         listener.accept(knownLoss);
     }
 
-    void remove(Consumer<? super LeaseLoss> listener) {
-        synchronized (this) {
-            listeners.remove(listener);
-        }
+    synchronized void remove(Consumer<? super LeaseLoss> listener) {
+        listeners.remove(listener);
     }
 
     void fire(LeaseLoss knownLoss) {

@@ -37,12 +37,11 @@ final class Placeholder extends Waiter {
         if (!(effect.waiter() instanceof Placeholder placeholder)) {
             return false;
         }
-        if (effect instanceof Effect.DeliverGrant delivery) {
-            placeholder.complete(delivery.grant());
-        } else if (effect instanceof Effect.Refuse refuse) {
-            placeholder.complete(refuse.refusal());
-        } else if (effect instanceof Effect.Waiting) {
-            placeholder.firstResponse.complete(true);
+        switch (effect) {
+            case Effect.DeliverGrant delivery -> placeholder.complete(delivery.grant());
+            case Effect.Refuse refuse -> placeholder.complete(refuse.refusal());
+            case Effect.Waiting _ -> placeholder.firstResponse.complete(true);
+            default -> {}
         }
         return true;
     }

@@ -101,6 +101,6 @@ final class StoreCall {
     }
 
     Caller latestCaller() {
-        return callers.get(callers.size() - 1);
+        return callers.getLast();
     }
 }

@@ -335,7 +335,7 @@ final class StripedLockManager implements DistributedLockManager {
     private boolean waitsForOwnLease(Waiter waiter) {
         Grant held = stripe(waiter.resource).read(waiter.resource, ResourceLock::held);
         return held != null
-                && held.isFrameless
+                && held.isWithoutFrame
                 && !held.hasEnded()
                 && Objects.equals(held.waiter.thread, waiter.thread);
     }

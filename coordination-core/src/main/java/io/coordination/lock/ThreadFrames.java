@@ -61,15 +61,15 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         /**
          * The handles that this thread has acquired by blocking. They count until they are closed or entered.
          */
-        final List<LeaseHandle> frameless = new ArrayList<>(0);
+        final List<LeaseHandle> withoutFrame = new ArrayList<>(0);
 
-        int framelessAfterLastCleanup;
+        int sizeAfterLastCleanup;
 
         final List<LeaseHandle> ofAsyncBodies = new ArrayList<>(0);
 
-        void removeEndedFrameless() {
-            frameless.removeIf(lease -> lease.isClosed() || !lease.grant().isFrameless);
-            framelessAfterLastCleanup = frameless.size();
+        void removeEndedLeases() {
+            withoutFrame.removeIf(lease -> lease.isClosed() || !lease.grant().isWithoutFrame);
+            sizeAfterLastCleanup = withoutFrame.size();
         }
     }
 
@@ -114,12 +114,12 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
         return frames.closedHandles;
     }
 
-    void addFrameless(LeaseHandle lease) {
+    void addWithoutFrame(LeaseHandle lease) {
         FrameStack frames = stacks.get();
-        if (frames.frameless.size() > 2 * frames.framelessAfterLastCleanup) {
-            frames.removeEndedFrameless();
+        if (frames.withoutFrame.size() > 2 * frames.sizeAfterLastCleanup) {
+            frames.removeEndedLeases();
         }
-        frames.frameless.add(lease);
+        frames.withoutFrame.add(lease);
     }
 
     /** Lists the lease while a body starts its asynchronous work. Unlike a frame, this allows no re-entry. */
@@ -138,10 +138,10 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
     @Override
     public List<FenceableLease> list() {
         FrameStack frames = stacks.get();
-        if (frames.innermost == null && frames.frameless.isEmpty() && frames.ofAsyncBodies.isEmpty()) {
+        if (frames.innermost == null && frames.withoutFrame.isEmpty() && frames.ofAsyncBodies.isEmpty()) {
             return List.of();
         }
-        frames.removeEndedFrameless();
+        frames.removeEndedLeases();
         Map<Resource, FenceableLease> leases = new LinkedHashMap<>();
         Map<Resource, FenceableLease> retained = new LinkedHashMap<>();
         for (Frame frame = frames.innermost; frame != null; frame = frame.outer) {
@@ -149,7 +149,7 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
                 (frame.lease.isRetained() ? retained : leases).putIfAbsent(frame.lease.resource(), frame.lease);
             }
         }
-        frames.frameless.forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
+        frames.withoutFrame.forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
         frames.ofAsyncBodies.stream()
                 .filter(LeaseHandle::isInUseByCallingThread)
                 .forEach(lease -> leases.putIfAbsent(lease.resource(), lease));
@@ -158,8 +158,8 @@ final class ThreadFrames implements FencingListener.ThreadLeases {
     }
 
     @Override
-    public void forgetFrameless() {
-        stacks.get().frameless.clear();
+    public void forgetLeasesWithoutFrame() {
+        stacks.get().withoutFrame.clear();
     }
 
     /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */

@@ -132,25 +132,24 @@ final class CallRunner {
         }
 
         private @Nullable Step execute(Step step) {
-            if (step instanceof Step.Attempt attempt) {
-                return attempt(attempt.number());
-            }
-            if (step instanceof Step.Pause pause) {
-                return pause(pause);
-            }
-            if (step instanceof Step.Undo undo) {
-                boolean isBlocked = !isOnWorker
-                        && call.outer == null
-                        && !call.surrounding.transactions().hasRoom();
-                return isBlocked && releaseCaller()
-                        ? offload(undo)
-                        : runRollback((OperationCall<?>) undo.target(), undo.context());
-            }
-            if (step instanceof Step.AwaitNested) {
-                awaitNested(call);
-                return report((now, effects) -> lifecycle.onNestedExited(call, now, effects));
-            }
-            return step instanceof Step.Done ? completeOperation() : null;
+            return switch (step) {
+                case Step.Attempt attempt -> attempt(attempt.number());
+                case Step.Pause pause -> pause(pause);
+                case Step.Undo undo -> {
+                    boolean isBlocked = !isOnWorker
+                            && call.outer == null
+                            && !call.surrounding.transactions().hasRoom();
+                    yield isBlocked && releaseCaller()
+                            ? offload(undo)
+                            : runRollback((OperationCall<?>) undo.target(), undo.context());
+                }
+                case Step.AwaitNested _ -> {
+                    awaitNested(call);
+                    yield report((now, effects) -> lifecycle.onNestedExited(call, now, effects));
+                }
+                case Step.Done _ -> completeOperation();
+                default -> null;
+            };
         }
 
         private @Nullable Step attempt(int number) {

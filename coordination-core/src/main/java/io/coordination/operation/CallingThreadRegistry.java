@@ -70,7 +70,7 @@ final class CallingThreadRegistry {
             String key = call.operation.key();
             if (call.key == null && key != null && call.operation.isAsync()) {
                 // An asynchronous operation may still be running after the transaction has released the key
-                stepLock.lifecycle.scheduler.registry.queue.addWaiter(key, call.root);
+                stepLock.queue().addWaiter(key, call.root);
             }
             return caller;
         });
@@ -130,8 +130,7 @@ final class CallingThreadRegistry {
             if (target.caller == caller && target.awaitsTransaction && !target.hasReached(milestone)) {
                 throw new OperationDeadlockException(List.of(target.id, target.id));
             }
-            OperationTask holder =
-                    target.key == null ? null : stepLock.lifecycle.scheduler.registry.queue.holder(target.key);
+            OperationTask holder = target.key == null ? null : stepLock.queue().holder(target.key);
             return holder != null && holder != target && holder.caller == caller ? (OperationCall<?>) holder : null;
         });
     }
@@ -150,7 +149,7 @@ final class CallingThreadRegistry {
         // Operations with the same key never overlap, and the body of an asynchronous one may still be running
         stepLock.awaitUninterruptibly(() -> !caller.isRunning(key, enclosing));
         boolean isHeld = stepLock.runLocked(() -> {
-            OperationTask holder = stepLock.lifecycle.scheduler.registry.queue.holder(key);
+            OperationTask holder = stepLock.queue().holder(key);
             return caller.isHoldingKey(key) || holder != null && holder.awaitsTransaction && holder.caller == caller;
         });
         return isHeld ? null : key;

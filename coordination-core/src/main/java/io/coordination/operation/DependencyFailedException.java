@@ -16,7 +16,7 @@ public final class DependencyFailedException extends CoordinationException {
         super(
                 "The operation " + LogText.of(path.get(0)) + " was skipped: " + DependencyOrder.formatPath(path)
                         + ", and "
-                        + LogText.of(path.get(path.size() - 1)) + " ended as " + outcome
+                        + LogText.of(path.getLast()) + " ended as " + outcome
                         + ". Fix the cause and resubmit both, or depend on its completion with"
                         + " Dependency.onEndOf.",
                 rootCause);

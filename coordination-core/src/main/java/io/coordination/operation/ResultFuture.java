@@ -85,17 +85,17 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         return isDone() ? join() : valueIfAbsent;
     }
 
-    /**
-     * Overrides a method that was added in JDK 19, as does {@link #exceptionNow}. {@code state()} cannot be overridden,
-     * because its return type does not exist in JDK 17.
-     */
-    public T resultNow() {
-        if (!isDone() || isCompletedExceptionally()) {
-            throw new IllegalStateException("The operation " + source + " has not completed with a result.");
-        }
-        return delegate.join();
+    @Override
+    public State state() {
+        return delegate.state();
     }
 
+    @Override
+    public T resultNow() {
+        return delegate.resultNow();
+    }
+
+    @Override
     public Throwable exceptionNow() {
         if (!isCompletedExceptionally()) {
             throw new IllegalStateException("The operation " + source + " has not completed with an exception.");
@@ -147,7 +147,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         }
     }
 
-    /** Newer JDKs, such as 25, throw a plain exception, so callers could not catch the subclass that names the operation. */
+    /** The JDK throws a plain exception, so callers could not catch the subclass that names the operation. */
     private CancellationException cancellation() {
         return (CancellationException) exceptionNow();
     }

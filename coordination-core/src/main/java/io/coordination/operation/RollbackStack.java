@@ -45,7 +45,7 @@ final class RollbackStack {
         startedAt = now;
         isStopped = false;
         deadline = Alarm.NEVER;
-        current = compensations.isEmpty() ? null : compensations.remove(compensations.size() - 1);
+        current = compensations.isEmpty() ? null : compensations.removeLast();
         if (current != null) {
             deadline = Alarm.after(now, options().rollbackTimeout());
         }

@@ -82,7 +82,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
                 return null;
             }
             threads.recordWait(lender);
-            WaitResolution resolution = new WaitGraph(stepLock.lifecycle.scheduler.registry.queue, lender).search(wait);
+            WaitResolution resolution = new WaitGraph(stepLock.queue(), lender).search(wait);
             if (resolution instanceof WaitResolution.Deadlock deadlock) {
                 throw new OperationDeadlockException(deadlock.path());
             }
@@ -107,7 +107,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
             stepLock.awaitProgress(nanos);
             return;
         }
-        OperationQueue queue = stepLock.lifecycle.scheduler.registry.queue;
+        OperationQueue queue = stepLock.queue();
         queue.addWaiter(keyWait.key(), lender.root);
         boolean granted = false;
         try {

@@ -57,6 +57,11 @@ final class StepLock {
         this.targets = new StepEffects.Targets(lifecycle, observers, alarm, callbacks, workers, this::recordProgress);
     }
 
+    /** Use it only under this lock. */
+    OperationQueue queue() {
+        return lifecycle.scheduler.registry.queue;
+    }
+
     <R extends @Nullable Object> R runStep(Action<R> action) {
         StepEffects effects = new StepEffects(targets, false);
         R result = runStep(action, effects);

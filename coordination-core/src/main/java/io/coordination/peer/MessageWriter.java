@@ -61,29 +61,28 @@ final class MessageWriter extends WireWriter {
     }
 
     void writeMessage(PeerMessage message) {
-        if (message instanceof Ask ask) {
-            writeResource(ask.resource());
-            writeMoment(ask.stamp());
-            writeOwnTicket(ask.ticket(), ask.stamp());
-            // Both values were read from the same clock when the acquisition began.
-            writeTokenBase(ask.base(), ask.ticket().micros());
-            writeDuration(ask.lease());
-            writeFlags(ask.held(), ask.yield());
-        } else if (message instanceof Free free) {
-            writeResource(free.resource());
-            writeMoment(free.stamp());
-            writeFlags(free.next() != null, false);
-            if (free.next() != null) {
-                text(free.next(), ProcessId.LONGEST_NODE_ID);
+        switch (message) {
+            case Ask ask -> {
+                writeResource(ask.resource());
+                writeMoment(ask.stamp());
+                writeOwnTicket(ask.ticket(), ask.stamp());
+                // Both values were read from the same clock when the acquisition began.
+                writeTokenBase(ask.base(), ask.ticket().micros());
+                writeDuration(ask.lease());
+                writeFlags(ask.held(), ask.yield());
             }
-        } else if (message instanceof OfVoter voterResponse) {
-            writeVoterResponse(voterResponse);
-        } else if (message instanceof Read read) {
-            number(read.attempt(), Long.MAX_VALUE);
-        } else if (message instanceof State state) {
-            writeState(state);
-        } else if (message instanceof Refused refused) {
-            text(sanitize(refused.reason()), MAX_REASON_LENGTH);
+            case Free free -> {
+                writeResource(free.resource());
+                writeMoment(free.stamp());
+                writeFlags(free.next() != null, false);
+                if (free.next() != null) {
+                    text(free.next(), ProcessId.LONGEST_NODE_ID);
+                }
+            }
+            case OfVoter voterResponse -> writeVoterResponse(voterResponse);
+            case Read read -> number(read.attempt(), Long.MAX_VALUE);
+            case State state -> writeState(state);
+            case Refused refused -> text(sanitize(refused.reason()), MAX_REASON_LENGTH);
         }
     }
 
@@ -91,16 +90,19 @@ final class MessageWriter extends WireWriter {
         writeResource(voterResponse.resource());
         writeMoment(voterResponse.echo());
         writeStanding(voterResponse.standing(), voterResponse.echo().micros());
-        if (voterResponse instanceof Grant grant) {
-            // The token base usually equals the voter's floor, so it is encoded relative to the floor.
-            writeTokenBase(grant.base(), grant.standing().floor());
-            writeFlags(grant.othersWait(), false);
-        } else if (voterResponse instanceof Queued queued) {
-            writeDuration(queued.remaining());
-            writeProcess(queued.holder(), null);
-            writeFlags(queued.behindEarlier(), false);
-        } else if (voterResponse instanceof Wanted wanted) {
-            writeTicket(wanted.head(), wanted.echo(), null);
+        switch (voterResponse) {
+            case Grant grant -> {
+                // The token base usually equals the voter's floor, so it is encoded relative to the floor.
+                writeTokenBase(grant.base(), grant.standing().floor());
+                writeFlags(grant.othersWait(), false);
+            }
+            case Queued queued -> {
+                writeDuration(queued.remaining());
+                writeProcess(queued.holder(), null);
+                writeFlags(queued.behindEarlier(), false);
+            }
+            case Wanted wanted -> writeTicket(wanted.head(), wanted.echo(), null);
+            default -> {}
         }
     }
 

@@ -132,15 +132,15 @@ final class PeerNode {
                 checkForSuccessor(now);
             }
         } else if (voter != null) {
-            if (message instanceof Ask ask) {
-                voter.onAcquire(from, ask, now);
-            } else if (message instanceof Free free) {
-                voter.onFree(from, free, now);
-            } else if (message instanceof Read read && context.group().isVoter(from.nodeId())) {
-                voter.read(from, read, now);
-            } else if (message instanceof State state) {
-                voter.onState(from, state, now);
-                checkForSuccessor(now);
+            switch (message) {
+                case Ask ask -> voter.onAcquire(from, ask, now);
+                case Free free -> voter.onFree(from, free, now);
+                case Read read when context.group().isVoter(from.nodeId()) -> voter.read(from, read, now);
+                case State state -> {
+                    voter.onState(from, state, now);
+                    checkForSuccessor(now);
+                }
+                default -> {}
             }
         }
     }

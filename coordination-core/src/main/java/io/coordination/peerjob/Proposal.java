@@ -141,7 +141,7 @@ final class Proposal {
         boolean isWritten = writes.stream().anyMatch(triedBallots::contains);
         boolean mayBeForgotten = !triedBallots.isEmpty()
                 && writes.size() == StoredJob.MAX_WRITES
-                && writes.get(writes.size() - 1) > triedBallots.get(0);
+                && writes.getLast() > triedBallots.get(0);
         if (!isWritten && mayBeForgotten) {
             fail("The job \"" + name
                     + "\" has changed too often to determine whether a change was written. Read it again.");

@@ -16,13 +16,11 @@ public final class InterruptibleThread {
     private boolean isInterruptDeferred;
 
     /** Interrupts the thread. May be called from any thread. */
-    void interrupt() {
-        synchronized (this) {
-            if (deferralDepth > 0) {
-                isInterruptDeferred = true;
-            } else {
-                thread.interrupt();
-            }
+    synchronized void interrupt() {
+        if (deferralDepth > 0) {
+            isInterruptDeferred = true;
+        } else {
+            thread.interrupt();
         }
     }
 
@@ -32,23 +30,19 @@ public final class InterruptibleThread {
     }
 
     /** Starts deferring interrupts, including one that is already pending. Must be called on this thread. */
-    public void shield() {
-        synchronized (this) {
-            deferralDepth++;
-            isInterruptDeferred |= Thread.interrupted();
-        }
+    public synchronized void shield() {
+        deferralDepth++;
+        isInterruptDeferred |= Thread.interrupted();
     }
 
     /**
      * Undoes one call to {@link #shield}. Once no such call remains, delivers any deferred interrupt. Must be called on
      * this thread.
      */
-    public void unshield() {
-        synchronized (this) {
-            if (--deferralDepth == 0 && isInterruptDeferred) {
-                isInterruptDeferred = false;
-                thread.interrupt();
-            }
+    public synchronized void unshield() {
+        if (--deferralDepth == 0 && isInterruptDeferred) {
+            isInterruptDeferred = false;
+            thread.interrupt();
         }
     }
 
@@ -63,9 +57,7 @@ public final class InterruptibleThread {
     }
 
     /** Discards a deferred interrupt, because the work that it was meant for has ended. */
-    void clearDeferredInterrupt() {
-        synchronized (this) {
-            isInterruptDeferred = false;
-        }
+    synchronized void clearDeferredInterrupt() {
+        isInterruptDeferred = false;
     }
 }

@@ -39,7 +39,7 @@ public final class RunningBody {
     public static String threadName() {
         Thread current = Thread.currentThread();
         String name = current.getName();
-        return name.isEmpty() ? "thread-" + current.getId() : name;
+        return name.isEmpty() ? "thread-" + current.threadId() : name;
     }
 
     /** {@return the calling thread, for diagnostics} */
@@ -55,23 +55,19 @@ public final class RunningBody {
     /**
      * {@return the stack trace of the task for logging, or null if the task has ended} May be called from any thread.
      */
-    public @Nullable Throwable stack() {
-        synchronized (this) {
-            if (hasEnded) {
-                return null;
-            }
-            Throwable stack = new Throwable("Not a failure: the current stack trace of the thread");
-            stack.setStackTrace(thread.getStackTrace());
-            return stack;
+    public synchronized @Nullable Throwable stack() {
+        if (hasEnded) {
+            return null;
         }
+        Throwable stack = new Throwable("Not a failure: the current stack trace of the thread");
+        stack.setStackTrace(thread.getStackTrace());
+        return stack;
     }
 
     /** {@return whether the task has ended or its thread is waiting} May be called from any thread. */
-    public boolean isIdle() {
-        synchronized (this) {
-            Thread.State state = thread.getState();
-            return hasEnded || state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
-        }
+    public synchronized boolean isIdle() {
+        Thread.State state = thread.getState();
+        return hasEnded || state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
     }
 
     /**
@@ -93,12 +89,10 @@ public final class RunningBody {
     }
 
     /** Interrupts the task, unless it has ended. May be called from any thread. */
-    public void interrupt() {
-        synchronized (this) {
-            if (!hasEnded) {
-                interrupted = true;
-                interruptible.interrupt();
-            }
+    public synchronized void interrupt() {
+        if (!hasEnded) {
+            interrupted = true;
+            interruptible.interrupt();
         }
     }
 
@@ -121,16 +115,12 @@ public final class RunningBody {
     }
 
     /** Marks the task as ended, and returns whether it was interrupted. */
-    private boolean markEnded() {
-        synchronized (this) {
-            hasEnded = true;
-            return interrupted;
-        }
+    private synchronized boolean markEnded() {
+        hasEnded = true;
+        return interrupted;
     }
 
-    private boolean isInterrupted() {
-        synchronized (this) {
-            return interrupted;
-        }
+    private synchronized boolean isInterrupted() {
+        return interrupted;
     }
 }

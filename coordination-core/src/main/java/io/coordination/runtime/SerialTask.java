@@ -119,12 +119,10 @@ public final class SerialTask {
         completeIfStopped();
     }
 
-    private boolean takeRequest() {
-        synchronized (this) {
-            isRunning = isRequested && !isStopped;
-            isRequested = false;
-            return isRunning;
-        }
+    private synchronized boolean takeRequest() {
+        isRunning = isRequested && !isStopped;
+        isRequested = false;
+        return isRunning;
     }
 
     private void onFailure(Throwable failure) {
@@ -132,10 +130,8 @@ public final class SerialTask {
         requestAfter(RETRY_DELAY);
     }
 
-    public boolean isStopped() {
-        synchronized (this) {
-            return isStopped;
-        }
+    public synchronized boolean isStopped() {
+        return isStopped;
     }
 
     /** Starts no further runs until {@link #resume}. The returned future completes when the current run has ended. */
@@ -164,11 +160,9 @@ public final class SerialTask {
     }
 
     /** Starts accepting requests again. */
-    public void resume() {
-        synchronized (this) {
-            isStopped = false;
-            stopped = new CompletableFuture<>();
-        }
+    public synchronized void resume() {
+        isStopped = false;
+        stopped = new CompletableFuture<>();
     }
 
     private void completeIfStopped() {

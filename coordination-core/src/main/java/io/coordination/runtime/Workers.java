@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates executors with daemon threads that terminate a few seconds after their last task. Thread names end with a number. No thread inherits thread-locals, because it would keep the tenant or the user of the caller that happened to start it.
+ * Creates executors with daemon threads that terminate a few seconds after their last task. No thread inherits
+ * thread-locals, because it would keep the tenant or the user of the caller that happened to start it.
  *
  * @hidden
  */
@@ -50,23 +51,18 @@ public final class Workers {
         return RunningThreads.create(name, callersClassLoader(), task);
     }
 
-    /** {@return an executor that starts a virtual thread for each task} Needs Java 21. */
+    /** {@return an executor that starts a virtual thread for each task} */
     public static Executor virtual(String prefix) {
-        try {
-            Class<?> type = Class.forName("java.lang.Thread$Builder");
-            Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-            type.getMethod("name", String.class, long.class).invoke(builder, prefix, 0L);
-            type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
-            ThreadFactory factory = (ThreadFactory) type.getMethod("factory").invoke(builder);
-            ClassLoader loader = callersClassLoader();
-            return task -> {
-                Thread thread = factory.newThread(task);
-                thread.setContextClassLoader(loader);
-                thread.start();
-            };
-        } catch (ReflectiveOperationException unsupported) {
-            throw new IllegalStateException("Virtual threads need Java 21 or newer.", unsupported);
-        }
+        ThreadFactory factory = Thread.ofVirtual()
+                .name(prefix, 0)
+                .inheritInheritableThreadLocals(false)
+                .factory();
+        ClassLoader loader = callersClassLoader();
+        return task -> {
+            Thread thread = factory.newThread(task);
+            thread.setContextClassLoader(loader);
+            thread.start();
+        };
     }
 
     /** An executor's threads get the class loader of its creator, regardless of which thread later starts them. */

@@ -31,45 +31,40 @@ final class SharedWatchers {
 
     /** Returns an action that removes the listener. Beyond the limit, the oldest one is removed. */
     @SuppressWarnings("unchecked") // both states belong to the definition
-    <S> Runnable add(SharedEntity.Id entity, Object handle, Collection<S> states, StateListener<S> listener) {
-        synchronized (this) {
-            Watcher watcher = new Watcher(++lastId, entity, handle, (from, to) -> {
-                // Another definition may have the same name
-                if (states.contains(from) && states.contains(to)) {
-                    listener.onStateChange((S) from, (S) to);
-                }
-            });
-            byEntity.computeIfAbsent(entity, unused -> new LinkedHashSet<>()).add(watcher);
-            oldestFirst.add(watcher);
-            if (oldestFirst.size() > MAX_WATCHERS) {
-                remove(oldestFirst.iterator().next());
-                if (warning.once()) {
-                    log.warn(
-                            "More than {} listeners watch shared states such as {}, so the oldest see only the changes through their own handle. Close each subscription that watch returns.",
-                            MAX_WATCHERS,
-                            entity.definition());
-                }
+    synchronized <S> Runnable add(
+            SharedEntity.Id entity, Object handle, Collection<S> states, StateListener<S> listener) {
+        Watcher watcher = new Watcher(++lastId, entity, handle, (from, to) -> {
+            // Another definition may have the same name
+            if (states.contains(from) && states.contains(to)) {
+                listener.onStateChange((S) from, (S) to);
             }
-            return () -> remove(watcher);
+        });
+        byEntity.computeIfAbsent(entity, unused -> new LinkedHashSet<>()).add(watcher);
+        oldestFirst.add(watcher);
+        if (oldestFirst.size() > MAX_WATCHERS) {
+            remove(oldestFirst.iterator().next());
+            if (warning.once()) {
+                log.warn(
+                        "More than {} listeners watch shared states such as {}, so the oldest see only the changes through their own handle. Close each subscription that watch returns.",
+                        MAX_WATCHERS,
+                        entity.definition());
+            }
         }
+        return () -> remove(watcher);
     }
 
-    private void remove(Watcher watcher) {
-        synchronized (this) {
-            oldestFirst.remove(watcher);
-            byEntity.computeIfPresent(watcher.entity, (entity, watchers) -> {
-                watchers.remove(watcher);
-                return watchers.isEmpty() ? null : watchers;
-            });
-        }
+    private synchronized void remove(Watcher watcher) {
+        oldestFirst.remove(watcher);
+        byEntity.computeIfPresent(watcher.entity, (entity, watchers) -> {
+            watchers.remove(watcher);
+            return watchers.isEmpty() ? null : watchers;
+        });
     }
 
-    <S> List<StateListener<S>> ofOtherHandles(SharedEntity.Id entity, Object handle) {
-        synchronized (this) {
-            return byEntity.getOrDefault(entity, Set.of()).stream()
-                    .filter(watcher -> watcher.handle != handle)
-                    .<StateListener<S>>map(watcher -> watcher.listener::accept)
-                    .toList();
-        }
+    synchronized <S> List<StateListener<S>> ofOtherHandles(SharedEntity.Id entity, Object handle) {
+        return byEntity.getOrDefault(entity, Set.of()).stream()
+                .filter(watcher -> watcher.handle != handle)
+                .<StateListener<S>>map(watcher -> watcher.listener::accept)
+                .toList();
     }
 }

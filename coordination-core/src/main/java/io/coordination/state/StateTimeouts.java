@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The timeouts of one definition. The write that enters a state sets one timer for each of its durations, and the write
- * that leaves it cancels them. A timer may have fired by then, so its message names the stay that it belongs to.
+ * that leaves it cancels them. A timer may have fired by then, so its message names the write that entered the
+ * state. The timeout is obsolete if the entity has been through another transition since.
  */
 record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers) {
 
@@ -21,9 +22,9 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
 
     /** Runs the write that replaces one stored state with the next, and updates the timers with it. */
     boolean write(String key, StoredState last, StoredState next, Callable<Boolean> write) throws Exception {
-        boolean isNewStay = !next.transition().equals(last.transition());
+        boolean isEntered = !next.transition().equals(last.transition());
         boolean isNewDefinition = !next.definition().equals(last.definition());
-        if (!(isNewStay || isNewDefinition)
+        if (!(isEntered || isNewDefinition)
                 || (durationsIn(last).isEmpty() && durationsIn(next).isEmpty())) {
             return write.call();
         }
@@ -31,10 +32,10 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
             if (!write.call()) {
                 return false;
             }
-            if (isNewStay && Stamps.hasBegun(last)) {
+            if (isEntered && Stamps.hasBegun(last)) {
                 timerIds(key, last).forEach(timers::cancel);
             }
-            if (isNewStay || timerIds(key, next).stream().noneMatch(timers::isPending)) {
+            if (isEntered || timerIds(key, next).stream().noneMatch(timers::isPending)) {
                 setTimers(key, next, Duration.ZERO);
             }
             return true;
@@ -53,9 +54,9 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
     }
 
     /** Sets the timers for the durations that have not elapsed. */
-    private void setTimers(String key, StoredState stay, Duration elapsed) {
-        List<Duration> durations = durationsIn(stay);
-        List<String> ids = timerIds(key, stay);
+    private void setTimers(String key, StoredState current, Duration elapsed) {
+        List<Duration> durations = durationsIn(current);
+        List<String> ids = timerIds(key, current);
         Duration previous = elapsed;
         for (int i = 0; i < durations.size(); i++) {
             Duration duration = durations.get(i);
@@ -63,7 +64,7 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
                 boolean isLast = i == durations.size() - 1;
                 timers.set(
                         ids.get(i),
-                        new StateTimeout(stay.version(), stay.transition(), previous, duration, isLast, key),
+                        new StateTimeout(current.version(), current.transition(), previous, duration, isLast, key),
                         duration.minus(elapsed));
                 previous = duration;
             }
@@ -71,29 +72,31 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
     }
 
     /** The id of the change makes a timer's id unique. The key is there for operators. */
-    private List<String> timerIds(String key, StoredState stay) {
+    private List<String> timerIds(String key, StoredState current) {
         String label =
                 key.substring(0, Math.min(key.length(), MAX_KEY_LENGTH_IN_ID)).replaceAll("[\\p{Cc}\\p{Cs}]", "?");
-        return IntStream.range(0, durationsIn(stay).size())
-                .mapToObj(index -> label + "/" + stay.transition() + "/" + index)
+        return IntStream.range(0, durationsIn(current).size())
+                .mapToObj(index -> label + "/" + current.transition() + "/" + index)
                 .toList();
     }
 
-    private List<Duration> durationsIn(StoredState stay) {
-        S state = stateOf(stay);
+    private List<Duration> durationsIn(StoredState current) {
+        S state = stateOf(current);
         return state == null ? List.of() : definition.timeoutsIn(state);
     }
 
-    private @Nullable S stateOf(StoredState stay) {
-        return definition.stateNames().find(stay.state(), stay.transition());
+    private @Nullable S stateOf(StoredState current) {
+        return definition.stateNames().find(current.state(), current.transition());
     }
 
-    /** Whether the stay of a timeout has ended, because its state was left or its entity was removed. */
-    boolean isObsolete(StateTimeout timeout, StoredState stay, @Nullable String tenant) {
-        if (stay.transition().equals(timeout.entry())) {
+    /** Whether the state of a timeout was left, or its entity was removed. */
+    boolean isObsolete(StateTimeout timeout, StoredState current, @Nullable String tenant) {
+        if (current.transition().equals(timeout.entry())) {
             return false;
         }
-        if (stay.version() <= timeout.version() && (tenant == null || tenant.isEmpty()) && !timers.hasOneStateTable()) {
+        if (current.version() <= timeout.version()
+                && (tenant == null || tenant.isEmpty())
+                && !timers.hasOneStateTable()) {
             throw new SharedStateException(
                     subjectOf(timeout) + " does not find the state that has set it. If each tenant has its"
                             + " own states, define a ContextPropagator. If the state was removed, discard the dead letter.");
@@ -106,9 +109,9 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
     }
 
     /** Returns the durations whose transitions a timeout must run, given the state that has not been left since. */
-    List<Duration> dueDurations(StateTimeout timeout, StoredState stay) {
-        List<Duration> remaining = durationsIn(stay).stream()
-                .filter(duration -> duration.compareTo(timeout.previous()) > 0 || alwaysLeaves(stay, duration))
+    List<Duration> dueDurations(StateTimeout timeout, StoredState current) {
+        List<Duration> remaining = durationsIn(current).stream()
+                .filter(duration -> duration.compareTo(timeout.previous()) > 0 || alwaysLeaves(current, duration))
                 .toList();
         if (remaining.isEmpty()) {
             throw new SharedStateException(
@@ -121,17 +124,17 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
     }
 
     /** Such a timeout cannot have run yet, even if a new version has moved it before one that has. */
-    private boolean alwaysLeaves(StoredState stay, Duration duration) {
-        return definition.transitionsFrom(Objects.requireNonNull(stateOf(stay))).stream()
+    private boolean alwaysLeaves(StoredState current, Duration duration) {
+        return definition.transitionsFrom(Objects.requireNonNull(stateOf(current))).stream()
                 .anyMatch(transition -> duration.equals(transition.after())
                         && transition.conditions().isEmpty()
                         && !transition.isInternal());
     }
 
-    /** This definition may have longer durations than the one that has set the timers. */
-    void onStayed(StateTimeout timeout, StoredState stay) {
+    /** After the last timeout, sets the timers of longer durations, which an older definition may have lacked. */
+    void onStayed(StateTimeout timeout, StoredState current) {
         if (timeout.isLast()) {
-            setTimers(timeout.key(), stay, timeout.elapsed());
+            setTimers(timeout.key(), current, timeout.elapsed());
         }
     }
 }

@@ -70,7 +70,7 @@ public final class TlsPeer {
     private TlsSession createPinnedSession(TlsSession.Side side, String applicationProtocol) throws SSLException {
         SSLParameters parameters = new SSLParameters(cipherSuites, new String[] {PROTOCOL});
         parameters.setApplicationProtocols(new String[] {applicationProtocol});
-        parameters.setAlgorithmConstraints(new FipsGroupConstraints());
+        parameters.setNamedGroups(new String[] {"secp256r1"}); // FIPS does not allow the default, x25519
         SSLEngine engine = context.createSSLEngine();
         engine.setSSLParameters(parameters);
         return new TlsSession(engine, side, trustManager, null);

@@ -473,7 +473,7 @@ class InThisJvmTests {
         List<CompletableFuture<Void>> futures = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            startVirtualThreadIfAvailable(() -> {
+            Thread.startVirtualThread(() -> {
                 try {
                     locks.run(SEAT, lease -> {
                         overlaps.addAndGet(activeHolders.getAndIncrement());
@@ -534,14 +534,6 @@ class InThisJvmTests {
         }
         assertThatIllegalArgumentException().isThrownBy(() -> defaults.withWaitAtMost(Duration.ofMillis(-1)));
         assertThatIllegalArgumentException().isThrownBy(() -> defaults.withMaxRetries(-1));
-    }
-
-    private static void startVirtualThreadIfAvailable(Runnable work) throws ReflectiveOperationException {
-        if (Runtime.version().feature() >= 21) {
-            Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, work);
-        } else {
-            new Thread(work).start();
-        }
     }
 
     private void awaitWaiters(int count) {

@@ -18,9 +18,7 @@ class WorkersTests {
                 Workers.onDemand("test"),
                 Workers.atMost(1, 1, "test"),
                 task -> Workers.newThread("test", task).start()));
-        if (Runtime.version().feature() >= 21) {
-            executors.add(Workers.virtual("test-"));
-        }
+        executors.add(Workers.virtual("test-"));
 
         try {
             assertThat(executors)

@@ -79,12 +79,10 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     }
 
     @Override
-    public void start() {
-        synchronized (this) {
-            isRunning = true;
-            if (isUsed) {
-                use();
-            }
+    public synchronized void start() {
+        isRunning = true;
+        if (isUsed) {
+            use();
         }
     }
 
@@ -116,10 +114,8 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     }
 
     @Override
-    public boolean isRunning() {
-        synchronized (this) {
-            return isRunning;
-        }
+    public synchronized boolean isRunning() {
+        return isRunning;
     }
 
     /** Starts right after the connection factory. */

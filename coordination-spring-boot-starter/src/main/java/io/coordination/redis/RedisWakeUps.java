@@ -41,20 +41,20 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
      * @param self the id of this process
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
-        this(self, connections, prefix);
+        this(DedicatedRedisConnections.of(connections), RedisLeaseStore.wakeUpChannel(prefix), self);
         Object unused = startListening();
     }
 
-    private RedisWakeUps(ProcessId self, RedisConnectionFactory connections, String prefix) {
+    private RedisWakeUps(DedicatedRedisConnections redis, String channel, ProcessId self) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
         wakeUps.setReceiving(false);
-        this.redis = DedicatedRedisConnections.of(connections);
-        this.channel = RedisLeaseStore.wakeUpChannel(prefix);
+        this.redis = redis;
+        this.channel = channel;
     }
 
     /** Creates an instance that receives nothing until {@link #startListening} is called. */
     public static RedisWakeUps idle(RedisConnectionFactory connections, String prefix, ProcessId self) {
-        return new RedisWakeUps(self, connections, prefix);
+        return new RedisWakeUps(DedicatedRedisConnections.of(connections), RedisLeaseStore.wakeUpChannel(prefix), self);
     }
 
     /** {@return the wake-ups to pass to the lock manager} */
@@ -92,10 +92,8 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     }
 
     @Override
-    public boolean isRunning() {
-        synchronized (this) {
-            return isRunning;
-        }
+    public synchronized boolean isRunning() {
+        return isRunning;
     }
 
     private CompletionStage<?> update(Runnable change) {
@@ -125,7 +123,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
                         wakeUps::received,
                         wakeUps::setReceiving,
                         failure -> log.warn(
-                                "Wake-ups from Redis are currently unavailable." + " Waiters poll for their locks: {}",
+                                "Wake-ups from Redis are currently unavailable. Waiters poll for their locks: {}",
                                 failure))
                 .start("coordination-wake-ups");
     }

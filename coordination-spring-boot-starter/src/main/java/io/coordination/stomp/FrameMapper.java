@@ -45,18 +45,18 @@ final class FrameMapper {
      * {@link IllegalArgumentException} for frames that are valid in only one direction.
      */
     static StompFrame write(StompCommand command, Frame frame) {
-        if (frame instanceof Frame.Message message) {
-            return message(command, message);
-        } else if (frame instanceof Frame.Ping ping) {
-            return createFrame(command, PING).with(STAMP_HEADER, ping.stamp());
-        } else if (frame instanceof Frame.Pong pong) {
-            return createFrame(command, PONG).with(ECHO_HEADER, pong.echo()).with(WALL_CLOCK_HEADER, pong.wallMicros());
-        } else if (frame instanceof Frame.Refused refused) {
-            return createFrame(command, REFUSED)
-                    .withText(TextSanitizer.truncate(refused.reason(), Limits.MAX_REASON_LENGTH));
-        }
-        throw new IllegalArgumentException(
-                "This end of a link must not send " + frame.getClass().getSimpleName() + ".");
+        return switch (frame) {
+            case Frame.Message message -> message(command, message);
+            case Frame.Ping ping -> createFrame(command, PING).with(STAMP_HEADER, ping.stamp());
+            case Frame.Pong pong ->
+                createFrame(command, PONG).with(ECHO_HEADER, pong.echo()).with(WALL_CLOCK_HEADER, pong.wallMicros());
+            case Frame.Refused refused ->
+                createFrame(command, REFUSED)
+                        .withText(TextSanitizer.truncate(refused.reason(), Limits.MAX_REASON_LENGTH));
+            default ->
+                throw new IllegalArgumentException(
+                        "This end of a link must not send " + frame.getClass().getSimpleName() + ".");
+        };
     }
 
     private static StompFrame message(StompCommand command, Frame.Message message) {

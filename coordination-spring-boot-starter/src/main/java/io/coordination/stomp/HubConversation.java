@@ -189,25 +189,26 @@ final class HubConversation implements Conversation {
 
     @Override
     public List<StompFrame> toStomp(Frame frame) {
-        if (frame instanceof Frame.Welcome welcome) {
-            StompFrame connected = StompFrame.of(StompCommand.CONNECTED)
-                    .with("version", VERSION)
-                    .with("heart-beat", heartBeatInterval.toMillis() + ",0");
-            return List.of(
-                    FrameMapper.withProof(FrameMapper.withGreeting(connected, welcome.greeting()), welcome.proof()));
-        } else if (frame instanceof Frame.Accepted) {
-            String id = proofReceipt;
-            if (id == null) {
-                throw new IllegalArgumentException("A link cannot be accepted before its proof.");
+        return switch (frame) {
+            case Frame.Welcome welcome -> {
+                StompFrame connected = StompFrame.of(StompCommand.CONNECTED)
+                        .with("version", VERSION)
+                        .with("heart-beat", heartBeatInterval.toMillis() + ",0");
+                yield List.of(FrameMapper.withProof(
+                        FrameMapper.withGreeting(connected, welcome.greeting()), welcome.proof()));
             }
-            isAccepted = true;
-            return List.of(receiptFrame(id));
-        } else if (frame instanceof Frame.Refused refused) {
-            return List.of(errorFrame(refused));
-        } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            return List.of(receiptFrame(Long.toString(acknowledged.number())));
-        }
-        return message(FrameMapper.write(StompCommand.MESSAGE, frame));
+            case Frame.Accepted _ -> {
+                String id = proofReceipt;
+                if (id == null) {
+                    throw new IllegalArgumentException("A link cannot be accepted before its proof.");
+                }
+                isAccepted = true;
+                yield List.of(receiptFrame(id));
+            }
+            case Frame.Refused refused -> List.of(errorFrame(refused));
+            case Frame.Acknowledged acknowledged -> List.of(receiptFrame(Long.toString(acknowledged.number())));
+            default -> message(FrameMapper.write(StompCommand.MESSAGE, frame));
+        };
     }
 
     @Override

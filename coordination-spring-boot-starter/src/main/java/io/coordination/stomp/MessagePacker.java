@@ -59,9 +59,9 @@ final class MessagePacker {
         }
         StompCodec.write(head, frame.body(), out);
         boolean isText = asText && isText(frame);
-        PackedMessage last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
+        PackedMessage last = messages.isEmpty() ? null : messages.getLast();
         if (last != null && last.isText() == isText && last.bytes().remaining() + size <= Limits.MAX_MESSAGE_BYTES) {
-            size += messages.remove(messages.size() - 1).bytes().remaining();
+            size += messages.removeLast().bytes().remaining();
         }
         messages.add(new PackedMessage(out.slice(out.position() - size, size), isText));
     }

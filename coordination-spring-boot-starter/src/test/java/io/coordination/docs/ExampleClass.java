@@ -46,11 +46,8 @@ final class ExampleClass extends SimpleJavaFileObject {
         super(URI.create("string:///io/coordination/docs/" + nameOf(example) + ".java"), Kind.SOURCE);
         this.example = example;
         String text = example.text();
-        String exampleImports = IMPORT_STATEMENT
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.joining());
+        String exampleImports =
+                IMPORT_STATEMENT.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
         StringBuilder members = new StringBuilder();
         StringBuilder statements = new StringBuilder();
         for (String block : BLOCK_SEPARATOR.split(IMPORT_STATEMENT.matcher(text).replaceAll(""))) {

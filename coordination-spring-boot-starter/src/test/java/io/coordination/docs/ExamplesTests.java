@@ -111,7 +111,9 @@ class ExamplesTests {
             new ApplicationContextRunner()
                     .withClassLoader(loader)
                     .withBean(ExampleFixture.Shop.class, () -> shop)
-                    .withBean(SimpMessagingTemplate.class, () -> new SimpMessagingTemplate(new ExecutorSubscribableChannel()))
+                    .withBean(
+                            SimpMessagingTemplate.class,
+                            () -> new SimpMessagingTemplate(new ExecutorSubscribableChannel()))
                     .withUserConfiguration(type, Application.class)
                     .withPropertyValues(
                             "coordination.defaults=v2",

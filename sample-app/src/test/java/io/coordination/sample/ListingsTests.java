@@ -26,8 +26,9 @@ class ListingsTests {
 
         assertThat(listings)
                 .isNotEmpty()
-                .allSatisfy(listing -> assertThat(textOf(EXCERPT.matcher(listing).replaceAll("")))
-                        .isEmpty());
+                .allSatisfy(
+                        listing -> assertThat(textOf(EXCERPT.matcher(listing).replaceAll("")))
+                                .isEmpty());
         for (MatchResult excerpt : EXCERPT.matcher(page).results().toList()) {
             String source = Files.readString(SOURCES.resolve(excerpt.group(1) + ".java"));
             assertThat(withoutWhitespace(source))

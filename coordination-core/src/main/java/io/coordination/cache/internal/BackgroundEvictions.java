@@ -55,10 +55,8 @@ final class BackgroundEvictions {
         }
     }
 
-    boolean isIdle() {
-        synchronized (this) {
-            return current == null && next.changes.isEmpty();
-        }
+    synchronized boolean isIdle() {
+        return current == null && next.changes.isEmpty();
     }
 
     /** Whether evictions wait for their future. */
@@ -78,13 +76,11 @@ final class BackgroundEvictions {
         }
     }
 
-    private @Nullable Batch takeBatch() {
-        synchronized (this) {
-            if (current == null && !next.changes.isEmpty()) {
-                current = next;
-                next = new Batch();
-            }
-            return current;
+    private synchronized @Nullable Batch takeBatch() {
+        if (current == null && !next.changes.isEmpty()) {
+            current = next;
+            next = new Batch();
         }
+        return current;
     }
 }

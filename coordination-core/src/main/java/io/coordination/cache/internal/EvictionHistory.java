@@ -91,40 +91,32 @@ final class EvictionHistory {
         }
     }
 
-    void end(Evictions evictions) {
-        synchronized (this) {
-            if (runningEvictions.remove(evictions)) {
-                long next = time + 1;
-                evictions.clears.keySet().forEach(cache -> cacheClearedAt[index(cacheClearedAt, cache)] = next);
-                evictions.keys.forEach((cache, keys) -> {
-                    keyEvictedAt[index(keyEvictedAt, 31 * cache + ANY_KEY)] = next;
-                    keys.keySet().forEach(key -> keyEvictedAt[index(keyEvictedAt, 31 * cache + key)] = next);
-                });
-                time = next;
-            }
+    synchronized void end(Evictions evictions) {
+        if (runningEvictions.remove(evictions)) {
+            long next = time + 1;
+            evictions.clears.keySet().forEach(cache -> cacheClearedAt[index(cacheClearedAt, cache)] = next);
+            evictions.keys.forEach((cache, keys) -> {
+                keyEvictedAt[index(keyEvictedAt, 31 * cache + ANY_KEY)] = next;
+                keys.keySet().forEach(key -> keyEvictedAt[index(keyEvictedAt, 31 * cache + key)] = next);
+            });
+            time = next;
         }
     }
 
     /** Returns whether the value may be stored now. */
-    boolean admit(Write write) {
-        synchronized (this) {
-            write.isRunning = !write.isRevoked;
-            return write.isRunning;
-        }
+    synchronized boolean admit(Write write) {
+        write.isRunning = !write.isRevoked;
+        return write.isRunning;
     }
 
     /** Returns whether the stored value may stay. If not, the caller must remove it before it calls {@link #forget}. */
-    boolean keep(Write write) {
-        synchronized (this) {
-            return !write.isRevoked && writes.remove(write);
-        }
+    synchronized boolean keep(Write write) {
+        return !write.isRevoked && writes.remove(write);
     }
 
-    void forget(Write write) {
-        synchronized (this) {
-            overtaken.remove(write);
-            writes.remove(write);
-        }
+    synchronized void forget(Write write) {
+        overtaken.remove(write);
+        writes.remove(write);
     }
 
     /** Takes no lock. */

@@ -116,9 +116,7 @@ final class Removals {
         }
     }
 
-    boolean isIdle() {
-        synchronized (this) {
-            return !isRetrying && failingRegions.isEmpty();
-        }
+    synchronized boolean isIdle() {
+        return !isRetrying && failingRegions.isEmpty();
     }
 }

@@ -12,7 +12,7 @@ public interface FencingListener {
         List<FenceableLease> list();
 
         /** Stops listing the leases that the thread has acquired, but has neither entered nor closed. */
-        void forgetFrameless();
+        void forgetLeasesWithoutFrame();
     }
 
     /** Called once, when the lock manager is built. */

@@ -4,7 +4,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A lock for blocks of code. Unlike {@code synchronized}, it does not pin a virtual thread. */
+/** A {@link ReentrantLock} that runs blocks of code. */
 public final class Mutex extends ReentrantLock {
 
     private static final long serialVersionUID = 1L;

@@ -33,27 +33,24 @@ public final class OutageLog {
     }
 
     /** @param waitedNanos for how long the work has been failing */
-    public void onFailure(Logger log, String work, String store, long waitedNanos, String cause) {
-        synchronized (this) {
-            long now = clock.getAsLong();
-            // Work that is stopped during an outage never reports its end
-            if (affected.isEmpty() || now - failedAt > MINUTE) {
-                affected.clear();
-                loggedNames = 1;
-                beganAt = now - waitedNanos;
-                loggedAt = now;
-                log.warn("An outage has begun. {} is waiting for the {}, and will retry: {}", work, store, cause);
-            }
-            failedAt = now;
-            if (affected.size() < MAX_NAMES) {
-                affected.add(work);
-            }
-            if (affected.size() > loggedNames && now - loggedAt >= MINUTE) {
-                loggedNames = affected.size();
-                loggedAt = now;
-                log.warn(
-                        "The outage continues. Affected: {}. The last failure: {}", String.join("; ", affected), cause);
-            }
+    public synchronized void onFailure(Logger log, String work, String store, long waitedNanos, String cause) {
+        long now = clock.getAsLong();
+        // Work that is stopped during an outage never reports its end
+        if (affected.isEmpty() || now - failedAt > MINUTE) {
+            affected.clear();
+            loggedNames = 1;
+            beganAt = now - waitedNanos;
+            loggedAt = now;
+            log.warn("An outage has begun. {} is waiting for the {}, and will retry: {}", work, store, cause);
+        }
+        failedAt = now;
+        if (affected.size() < MAX_NAMES) {
+            affected.add(work);
+        }
+        if (affected.size() > loggedNames && now - loggedAt >= MINUTE) {
+            loggedNames = affected.size();
+            loggedAt = now;
+            log.warn("The outage continues. Affected: {}. The last failure: {}", String.join("; ", affected), cause);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.coordination.runtime.internal;
 
 import java.lang.ref.WeakReference;
-import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * undeployed application. Thread-safe.
  */
 public final class ThreadState<T> {
-
-    /** Null before Java 21. */
-    private static final @Nullable Method IS_VIRTUAL = findIsVirtual();
 
     private final Supplier<T> factory;
 
@@ -33,25 +29,9 @@ public final class ThreadState<T> {
         this.ofVirtualThreads = ThreadLocal.withInitial(factory);
     }
 
-    private static @Nullable Method findIsVirtual() {
-        try {
-            return Thread.class.getMethod("isVirtual");
-        } catch (NoSuchMethodException oldJava) {
-            return null;
-        }
-    }
-
-    private static boolean isOnVirtualThread() {
-        try {
-            return IS_VIRTUAL != null && (Boolean) IS_VIRTUAL.invoke(Thread.currentThread());
-        } catch (ReflectiveOperationException unavailable) {
-            return false;
-        }
-    }
-
     /** Returns the object of the calling thread, and creates it if there is none. */
     public T get() {
-        if (isOnVirtualThread()) {
+        if (Thread.currentThread().isVirtual()) {
             return ofVirtualThreads.get();
         }
         WeakReference<T> known = references.get();

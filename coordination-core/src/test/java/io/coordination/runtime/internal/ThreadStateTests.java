@@ -15,10 +15,7 @@ class ThreadStateTests {
 
     @Test
     void eachThreadKeepsItsOwnObjectThroughAGarbageCollection() {
-        List<Executor> executors = new ArrayList<>(List.of(Workers.onDemand("test")));
-        if (Runtime.version().feature() >= 21) {
-            executors.add(Workers.virtual("test-"));
-        }
+        List<Executor> executors = List.of(Workers.onDemand("test"), Workers.virtual("test-"));
         state.get().add("caller");
 
         for (Executor executor : executors) {

@@ -114,10 +114,9 @@ final class CommonConfiguration {
         return new ApplicationEvents(publisher, createCallbackExecutor(environment));
     }
 
-    /** Returns a virtual thread executor if the application enables virtual threads and the JDK supports them. */
+    /** Returns a virtual thread executor if the application enables virtual threads. */
     static Optional<Executor> createVirtualThreadExecutor(String prefix, Environment environment) {
         return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
-                        && Runtime.version().feature() >= 21
                 ? Optional.of(Workers.virtual(prefix))
                 : Optional.empty();
     }

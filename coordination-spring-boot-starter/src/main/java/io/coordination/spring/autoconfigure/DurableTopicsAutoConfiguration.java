@@ -56,7 +56,7 @@ import org.springframework.util.function.SingletonSupplier;
     PlatformTransactionManager.class,
     DataSourceScriptDatabaseInitializer.class
 })
-@Conditional(JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class)
+@Conditional(JdbcOutboxAutoConfiguration.OnPossiblyDurableTopicCondition.class)
 @ConditionalOnSingleCandidate(JdbcOutbox.class)
 @Import({CommonConfiguration.class, DataSources.class})
 public final class DurableTopicsAutoConfiguration {

@@ -41,13 +41,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Auto-configuration for the outbox of durable messages, which is stored in the database that the application's
- * transactions use.
+ * transactions use. The outbox exists whenever a topic may turn out to be durable. Its tables are created at startup
+ * only if this instance is known to have such a topic, so that other applications get no tables that they never use.
  */
 @AutoConfiguration(
         after = CoordinationMessagesAutoConfiguration.class,
         afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-@Conditional({SingleDataSourceCondition.class, JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class})
+@Conditional({SingleDataSourceCondition.class, JdbcOutboxAutoConfiguration.OnPossiblyDurableTopicCondition.class})
 @ConditionalOnMissingBean(Outbox.class)
 @Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcOutboxAutoConfiguration {
@@ -90,14 +91,13 @@ public final class JdbcOutboxAutoConfiguration {
                 .ifPresent(failure -> log.warn(
                         "The database is unavailable, so durable messages cannot be published for now: {}",
                         LogText.describe(failure)));
-
         return outbox;
     }
 
     /** Matches if a topic is durable, or may turn out to be. */
-    static final class OnDurableTopicCondition extends AnyNestedCondition {
+    static final class OnPossiblyDurableTopicCondition extends AnyNestedCondition {
 
-        OnDurableTopicCondition() {
+        OnPossiblyDurableTopicCondition() {
             super(ConfigurationPhase.REGISTER_BEAN);
         }
 

@@ -18,10 +18,8 @@ final class JobNames {
     private final Map<ScheduledMethod, Integer> scheduleCounts = new HashMap<>();
 
     /** Registers a schedule that is known at startup, so that even the first method of a lock knows of the others. */
-    void register(String lock, ScheduledMethod method, String schedule) {
-        synchronized (this) {
-            schedulesOf(lock, method).add(schedule);
-        }
+    synchronized void register(String lock, ScheduledMethod method, String schedule) {
+        schedulesOf(lock, method).add(schedule);
     }
 
     private Set<String> schedulesOf(String lock, ScheduledMethod method) {
@@ -31,13 +29,11 @@ final class JobNames {
     }
 
     /** Returns the identity of the job of one schedule. Each call must be paired with {@link #release}. */
-    JobIdentity acquire(String lock, ScheduledMethod method) {
-        synchronized (this) {
-            scheduleCounts.merge(method, 1, Integer::sum);
-            JobIdentity identity = identities.containsKey(method) ? identities.get(method) : identify(lock, method);
-            identities.put(method, identity);
-            return identity;
-        }
+    synchronized JobIdentity acquire(String lock, ScheduledMethod method) {
+        scheduleCounts.merge(method, 1, Integer::sum);
+        JobIdentity identity = identities.containsKey(method) ? identities.get(method) : identify(lock, method);
+        identities.put(method, identity);
+        return identity;
     }
 
     private JobIdentity identify(String lock, ScheduledMethod method) {
@@ -66,14 +62,12 @@ final class JobNames {
      * Frees the name once its last schedule is released, for example so that a replacement bean can reuse it after a
      * refresh.
      */
-    void release(String lock, ScheduledMethod method) {
-        synchronized (this) {
-            if (scheduleCounts.merge(method, -1, Integer::sum) == 0) {
-                scheduleCounts.remove(method);
-                identities.remove(method);
-                methodsByLock.computeIfPresent(
-                        lock, (key, methods) -> methods.remove(method) != null && methods.isEmpty() ? null : methods);
-            }
+    synchronized void release(String lock, ScheduledMethod method) {
+        if (scheduleCounts.merge(method, -1, Integer::sum) == 0) {
+            scheduleCounts.remove(method);
+            identities.remove(method);
+            methodsByLock.computeIfPresent(
+                    lock, (key, methods) -> methods.remove(method) != null && methods.isEmpty() ? null : methods);
         }
     }
 }

@@ -84,17 +84,15 @@ public final class ScheduledCall {
         return isAttempt;
     }
 
-    boolean enter() {
-        synchronized (this) {
-            if (isExecuting) {
-                return false;
-            }
-            isExecuting = true;
-            skipReason = null;
-            isWorkDone = false;
-            referenceCount++;
-            return true;
+    synchronized boolean enter() {
+        if (isExecuting) {
+            return false;
         }
+        isExecuting = true;
+        skipReason = null;
+        isWorkDone = false;
+        referenceCount++;
+        return true;
     }
 
     /**
@@ -139,10 +137,8 @@ public final class ScheduledCall {
     }
 
     /** {@return whether the call has tried to claim a tick, and has got none} */
-    public boolean hasLostTick() {
-        synchronized (this) {
-            return claimAttempted && tick == null;
-        }
+    public synchronized boolean hasLostTick() {
+        return claimAttempted && tick == null;
     }
 
     /** {@return whether the store has confirmed the claim} */
@@ -151,17 +147,13 @@ public final class ScheduledCall {
     }
 
     /** Keeps the lease of this attempt for a retry. The ShedLock adapter has no invocation in which to keep it. */
-    public void rememberLease(Lease lease) {
-        synchronized (this) {
-            lastLease = lease;
-        }
+    public synchronized void rememberLease(Lease lease) {
+        lastLease = lease;
     }
 
     /** {@return the lease that an earlier attempt has remembered, or null} */
-    public @Nullable Lease lastLease() {
-        synchronized (this) {
-            return lastLease;
-        }
+    public synchronized @Nullable Lease lastLease() {
+        return lastLease;
     }
 
     /** Records that the method does not run in this attempt because its lock was not acquired. */
@@ -170,20 +162,16 @@ public final class ScheduledCall {
     }
 
     /** Records why the method does not run in this attempt. The first reason counts. */
-    public void skip(NotRun reason) {
-        synchronized (this) {
-            skipReason = Objects.requireNonNullElse(skipReason, reason);
-        }
+    public synchronized void skip(NotRun reason) {
+        skipReason = Objects.requireNonNullElse(skipReason, reason);
     }
 
     /**
      * Records that the work of this attempt takes effect even if the lease is lost, so that losing the lease does not
      * cause the tick to be retried.
      */
-    public void markWorkDone() {
-        synchronized (this) {
-            isWorkDone = true;
-        }
+    public synchronized void markWorkDone() {
+        isWorkDone = true;
     }
 
     /** Records that the method has returned or its publisher has terminated. */
@@ -222,19 +210,15 @@ public final class ScheduledCall {
     }
 
     /** Records an exception thrown by the scheduler's call, which the ShedLock adapter does not see. */
-    void recordFailure(Throwable failure) {
-        synchronized (this) {
-            if (result instanceof JobCallResult.Ran ran && ran.failure() == null) {
-                result = new JobCallResult.Ran(failure);
-            }
+    synchronized void recordFailure(Throwable failure) {
+        if (result instanceof JobCallResult.Ran ran && ran.failure() == null) {
+            result = new JobCallResult.Ran(failure);
         }
     }
 
     /** Keeps the firing open until a matching {@link #release}. */
-    void retain() {
-        synchronized (this) {
-            referenceCount++;
-        }
+    synchronized void retain() {
+        referenceCount++;
     }
 
     /** Returns whether this release ended the firing. */

@@ -125,7 +125,7 @@ record LockReader(
                 node,
                 // The thread that made an asynchronous request has gone on to other work
                 thread == null ? "asynchronous" : acquisition.holder().thread(),
-                thread == null ? 0 : thread.getId(),
+                thread == null ? 0 : thread.threadId(),
                 acquisition.age().toMillis(),
                 PageText.applicationMethod(frames),
                 thread == null ? null : transactions.transactionNameOf(thread),

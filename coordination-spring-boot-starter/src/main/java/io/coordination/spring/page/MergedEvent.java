@@ -58,6 +58,6 @@ record MergedEvent(SortedSet<String> nodes, long millis, String text, int times,
                 newest.millis(),
                 newest.text(),
                 occurrences.size(),
-                reports.get(reports.size() - 1).millis());
+                reports.getLast().millis());
     }
 }

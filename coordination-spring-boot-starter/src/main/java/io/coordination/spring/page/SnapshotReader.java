@@ -20,6 +20,7 @@ import io.coordination.spring.actuate.OperationHistory;
 import io.coordination.spring.internal.cache.CoordinatedCaches;
 import io.coordination.spring.internal.monitoring.MessageContent;
 import io.coordination.spring.internal.monitoring.Phrases;
+import io.coordination.spring.internal.monitoring.ReportText;
 import io.coordination.spring.internal.monitoring.WorkProblems;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.DeadLetterRow;

@@ -31,9 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
+import org.springframework.aot.generate.NameGenerator;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.TypeReference;
@@ -76,7 +76,7 @@ class AheadOfTimeTests {
     @BeforeAll
     static void generateAotCode() {
         var context = new DefaultGenerationContext(
-                new ClassNameGenerator(ClassName.get(TicketOffice.class)),
+                new NameGenerator(ClassName.get(TicketOffice.class)),
                 new FileSystemGeneratedFiles(kind -> generatedDirectory),
                 hints);
         new ApplicationContextAotGenerator().processAheadOfTime(unrefreshedContext(), context);

@@ -352,8 +352,7 @@ class CoordinationAutoConfigurationTests {
                     try (Lease lease =
                             context.getBean(DistributedLockManager.class).acquire(SEAT)) {
                         lease.onLost(loss -> callback.complete(Thread.currentThread()));
-                        assertThat(callback.join().toString())
-                                .startsWith(Runtime.version().feature() >= 21 ? "VirtualThread" : "Thread");
+                        assertThat(callback.join().toString()).startsWith("VirtualThread");
                     }
                 });
     }

@@ -297,7 +297,7 @@ class CoordinationOperationsAutoConfigurationTests {
                     .submit(Operation.of("ship", ctx -> Thread.currentThread()))
                     .result()
                     .join();
-            assertThat(thread.toString()).startsWith(Runtime.version().feature() >= 21 ? "VirtualThread" : "Thread");
+            assertThat(thread.toString()).startsWith("VirtualThread");
             assertThat(thread.getName()).startsWith("coordination-operations-");
         });
     }

@@ -79,7 +79,7 @@ class JobSchedulerTests {
         SimpleAsyncTaskScheduler reports() {
             SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
             scheduler.setThreadNamePrefix("reports-");
-            scheduler.setVirtualThreads(Runtime.version().feature() >= 21);
+            scheduler.setVirtualThreads(true);
             return scheduler;
         }
     }

@@ -145,7 +145,8 @@ class ReleasedPageMessagesTests {
         MessageContent content = new MessageContent("A-12", "Sold", "{\"seat\":12}", "{tenant=Süd}");
         Snapshot.Matches matches = new Snapshot.Matches(
                 List.of(new Snapshot.EndedLock("box-a", "seat", "A-12", "2026-07-02T10:00:00Z", 40, "released")),
-                List.of(new Snapshot.Operation("box-a", "charge", "A-12", "failed", 250, null, "charge:7", "Offline")),
+                List.of(new Snapshot.Operation(
+                        "box-a", "charge", "A-12", "failed", null, 250, null, "charge:7", "Offline")),
                 List.of(new Snapshot.DeadLetterRow("box-a", "mails", "sales", "box-b/1#4", "No address", content)),
                 List.of(new Snapshot.Event("box-a", 900, "The lease on A-12 was lost.")));
         return new Snapshot(
@@ -196,7 +197,8 @@ class ReleasedPageMessagesTests {
                 List.of(new Snapshot.Lock("seat", "A-12", holder, "5", "box-a", 2, List.of(waiter), List.of("taken"))),
                 List.of(new Snapshot.Permits("exports", "Süd", 5, 4, 3)),
                 List.of(new Snapshot.Leader("box-a", "expiry", "17", 8_000, ACTION)),
-                List.of(new Snapshot.Operation("box-a", "charge", "order-7", "running", 250, "worker-1", null, null)),
+                List.of(new Snapshot.Operation(
+                        "box-a", "charge", "order-7", "running", null, 250, "worker-1", null, null)),
                 List.of(new Snapshot.State("box-a", "order", "PAID", 6)),
                 List.of(new Snapshot.DeadLetterRow("box-a", "mails", "sales", "box-b/1#4", "No address", null)),
                 List.of(new Snapshot.Event("box-a", 900, "A link has opened.")),

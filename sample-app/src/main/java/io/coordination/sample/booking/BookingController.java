@@ -51,7 +51,8 @@ class BookingController {
     /** Pays on this instance and on another one at the same time. */
     @PostMapping("/race")
     CompletableFuture<View> payTwice() {
-        return CompletableFuture.allOf(payOn(instances.self()), payOn(instances.others().get(0)))
+        return CompletableFuture.allOf(
+                        payOn(instances.self()), payOn(instances.others().get(0)))
                 .thenApply(paid -> view());
     }
 

@@ -17,12 +17,11 @@ class LockExceptionHandler {
         if (e.reason() != LockNotAcquiredException.Reason.BUSY) {
             return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, e.getMessage());
         }
-        String detail =
-                switch (e.resource().name()) {
-                    case "rush" -> "Another rush is running.";
-                    case "hold-demo" -> "This demonstration is already running.";
-                    default -> "Another buyer is at this seat. Try again.";
-                };
+        String detail = switch (e.resource().name()) {
+            case "rush" -> "Another rush is running.";
+            case "hold-demo" -> "This demonstration is already running.";
+            default -> "Another buyer is at this seat. Try again.";
+        };
         return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, detail);
     }
 

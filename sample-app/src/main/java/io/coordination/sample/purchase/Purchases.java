@@ -48,7 +48,7 @@ class Purchases {
      * run. The two timeouts together are shorter than the usual timeouts of web servers and clients.
      */
     @AtomicOperation(
-            name = "purchase",
+            name = OPERATION,
             id = "#request.key",
             key = "#request.seatId",
             timeout = "5s",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -79,15 +80,13 @@ class ResultFutureTests {
         ops.release();
         awaitReport(handle);
         assertThat(stage).isNotDone();
+        assertThat(handle.result().state()).isNotEqualTo(Future.State.RUNNING);
         while (!callbacks.isEmpty()) {
             callbacks.remove().run();
         }
         assertThat(stage).isCompletedExceptionally();
     }
 
-    /**
-     * Tests {@code resultNow} and {@code exceptionNow}, which mirror the methods that JDK 19 added to {@code Future}.
-     */
     @Test
     void resultNowAndExceptionNowReflectTheState() throws Exception {
         ResultFuture<String> done = (ResultFuture<String>) ops.occupySlot().result();

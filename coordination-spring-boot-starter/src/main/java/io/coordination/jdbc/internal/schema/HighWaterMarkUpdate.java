@@ -17,11 +17,11 @@ public record HighWaterMarkUpdate(String table, List<String> columns, List<Objec
     }
 
     public String column() {
-        return columns.get(columns.size() - 1);
+        return columns.getLast();
     }
 
     public Object number() {
-        return values.get(values.size() - 1);
+        return values.getLast();
     }
 
     public String insertSql(String alias) {

@@ -95,7 +95,7 @@ public final class TransactionTracker implements TransactionExecutionListener, T
         return manager != null
                 && manager.getTransactionExecutionListeners() instanceof List<?> listeners
                 && !listeners.isEmpty()
-                && equals(listeners.get(listeners.size() - 1));
+                && equals(listeners.getLast());
     }
 
     private static boolean isTrackable(DefaultTransactionStatus status) {

@@ -83,8 +83,8 @@ public record AnnotatedMethod(
         AtomicOperation annotation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         return new SelfInvocations.Annotations(
                 declaredLocks().stream()
-                        .map(declared ->
-                                declared.name() + "\n" + textOf(declared.key()) + "\n" + textOf(declared.condition()))
+                        .map(declared -> new SelfInvocations.Lock(
+                                declared.name(), textOf(declared.key()), textOf(declared.condition())))
                         .collect(Collectors.toSet()),
                 leader == null ? null : leader.group(),
                 operation != null,

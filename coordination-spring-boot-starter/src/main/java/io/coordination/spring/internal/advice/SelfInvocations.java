@@ -19,15 +19,17 @@ final class SelfInvocations {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
+    /** A lock with the texts of its expressions, which are empty if the annotation has none. */
+    public record Lock(String name, String key, String condition) {}
+
     /**
      * The locks, leader group and operation that the proxy applies to a call of a method.
      *
-     * @param locks each lock as three lines: its name, its key expression and its condition
      * @param leaderGroup null without {@code @LeaderOnly}
      * @param rollbacks the methods that may run under the same locks, to undo the call
      */
     public record Annotations(
-            Set<String> locks, @Nullable String leaderGroup, boolean isOperation, List<Method> rollbacks) {
+            Set<Lock> locks, @Nullable String leaderGroup, boolean isOperation, List<Method> rollbacks) {
 
         private static final Annotations NONE = new Annotations(Set.of(), null, false, List.of());
 
@@ -38,8 +40,8 @@ final class SelfInvocations {
                 return "it does not run as an operation and is not rolled back";
             }
             if (!locks.stream()
-                    .allMatch(lock -> caller.locks.contains(lock)
-                            || caller.locks.contains(lock.substring(0, lock.lastIndexOf('\n') + 1)))) {
+                    .allMatch(lock ->
+                            caller.locks.contains(lock) || caller.locks.contains(new Lock(lock.name, lock.key, "")))) {
                 return "it takes no lock";
             }
             return leaderGroup == null || leaderGroup.equals(caller.leaderGroup)
@@ -88,7 +90,7 @@ final class SelfInvocations {
         });
     }
 
-    /** Returns the methods that other code can call, by signature. A private method counts if it has an annotation, such as {@code @PostConstruct}. */
+    /** Returns the methods that other code can call, by signature. Spring calls private ones that have annotations. */
     private static Map<String, Method> findEntryPoints(List<Class<?>> hierarchy) {
         Map<String, Method> methods = new TreeMap<>();
         hierarchy.stream()

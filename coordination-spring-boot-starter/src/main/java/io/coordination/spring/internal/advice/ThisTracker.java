@@ -206,7 +206,7 @@ final class ThisTracker extends MethodVisitor implements Opcodes {
     }
 
     private boolean pop() {
-        return !stack.isEmpty() && stack.remove(stack.size() - 1);
+        return !stack.isEmpty() && stack.removeLast();
     }
 
     /** Pops slots, or pushes slots that do not hold the bean. */

@@ -81,19 +81,14 @@ final class CallExpressionRules {
             visitPath(node, isRootScope);
             return;
         }
-        if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
-            violations.add("modifies a value, but must be read-only. To compare, write ==");
-        } else if (node instanceof VariableReference) {
-            checkVariable(node.toStringAST());
-        } else if (node instanceof FunctionReference) {
-            violations.add("calls an unknown function: " + node.toStringAST());
-        } else if (node instanceof BeanReference
-                || node instanceof TypeReference
-                || node instanceof ConstructorReference
-                || node instanceof MethodReference) {
-            hasReference = true;
-        } else if (node instanceof PropertyOrFieldReference property && isRootScope) {
-            checkRootProperty(property.getName());
+        switch (node) {
+            case Assign _, OpInc _, OpDec _ ->
+                violations.add("modifies a value, but must be read-only. To compare, write ==");
+            case VariableReference _ -> checkVariable(node.toStringAST());
+            case FunctionReference _ -> violations.add("calls an unknown function: " + node.toStringAST());
+            case BeanReference _, TypeReference _, ConstructorReference _, MethodReference _ -> hasReference = true;
+            case PropertyOrFieldReference property when isRootScope -> checkRootProperty(property.getName());
+            default -> {}
         }
         if (node instanceof TypeReference || node instanceof ConstructorReference) {
             return;

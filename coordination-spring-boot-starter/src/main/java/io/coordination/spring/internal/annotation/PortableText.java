@@ -55,31 +55,21 @@ record PortableText(Function<Number, @Nullable String> numberFormatter) {
     }
 
     private @Nullable String format(@Nullable Object value) {
-        if (value instanceof Number number && !(value instanceof Record)) {
-            return numberFormatter.apply(number);
-        }
-        if (value instanceof Date date) {
+        return switch (value) {
+            case Number number when !(value instanceof Record) -> numberFormatter.apply(number);
             // java.sql.Date and java.sql.Time have no time zone
-            return date instanceof java.sql.Date || date instanceof java.sql.Time
-                    ? null
-                    : date.toInstant().toString();
-        }
-        if (value instanceof Calendar calendar) {
-            return calendar.toInstant().toString();
-        }
-        if (value instanceof OffsetDateTime time) {
-            return time.toInstant().toString();
-        }
-        if (value instanceof ChronoZonedDateTime<?> time) {
-            return time.toInstant().toString();
-        }
-        if (value instanceof TimeZone zone) {
-            return zone.getID();
-        }
-        if (value instanceof InetAddress address) {
-            return address.getHostAddress();
-        }
-        return value instanceof Record ? formatRecord(value) : null;
+            case Date date ->
+                date instanceof java.sql.Date || date instanceof java.sql.Time
+                        ? null
+                        : date.toInstant().toString();
+            case Calendar calendar -> calendar.toInstant().toString();
+            case OffsetDateTime time -> time.toInstant().toString();
+            case ChronoZonedDateTime<?> time -> time.toInstant().toString();
+            case TimeZone zone -> zone.getID();
+            case InetAddress address -> address.getHostAddress();
+            case Record _ -> formatRecord(value);
+            case null, default -> null;
+        };
     }
 
     /** Returns null if all components are already stable, or if the record overrides {@code toString}. */

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.support.SimpleValueWrapper;
 
-/** A value that waits for a commit. Meanwhile it is copied and expires as in its cache, and gives way if memory runs low. */
+/**
+ * A value that a transaction has put into a cache, which stores it only after the commit. Until then, the transaction
+ * reads copies of it. It becomes a miss when the cache's time to live ends, or when memory runs low.
+ */
 final class HeldValue {
 
     private record Content(@Nullable Object value, @Nullable ValueSnapshot snapshot) {}

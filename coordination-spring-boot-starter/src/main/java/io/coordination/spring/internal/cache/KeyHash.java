@@ -145,30 +145,27 @@ final class KeyHash {
 
     @SuppressWarnings("JavaUtilDate")
     private static @Nullable String textOf(Object value) {
-        if (value instanceof String
-                || value instanceof Boolean
-                || value instanceof Character
-                || value instanceof UUID
-                || value instanceof Long
-                || value instanceof Integer
-                || value instanceof Short
-                || value instanceof Byte
-                || value instanceof BigInteger
-                || value instanceof Locale
-                || value instanceof Currency) {
-            return value.toString();
-        } else if (value instanceof Enum<?> constant) {
-            return constant.name();
-        } else if (value instanceof BigDecimal decimal) {
-            return decimal.stripTrailingZeros().toString();
-        } else if (value instanceof Double || value instanceof Float) {
+        return switch (value) {
+            case String _,
+                    Boolean _,
+                    Character _,
+                    UUID _,
+                    Long _,
+                    Integer _,
+                    Short _,
+                    Byte _,
+                    BigInteger _,
+                    Locale _,
+                    Currency _ -> value.toString();
+            case Enum<?> constant -> constant.name();
+            case BigDecimal decimal -> decimal.stripTrailingZeros().toString();
             // The decimal form differs between versions of Java
-            return Double.toHexString(((Number) value).doubleValue());
-        } else if (value instanceof Date date) {
-            return date instanceof java.sql.Date || date instanceof java.sql.Time
-                    ? date.toString()
-                    : Long.toString(date.getTime());
-        }
-        return value.getClass().getPackageName().equals("java.time") ? value.toString() : null;
+            case Double _, Float _ -> Double.toHexString(((Number) value).doubleValue());
+            case Date date ->
+                date instanceof java.sql.Date || date instanceof java.sql.Time
+                        ? date.toString()
+                        : Long.toString(date.getTime());
+            default -> value.getClass().getPackageName().equals("java.time") ? value.toString() : null;
+        };
     }
 }

@@ -64,7 +64,6 @@ public record LeaderMethod(
     }
 
     /** Returns a call that runs {@code inner} only on the leader. */
-    @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     public MethodCall wrap(MethodCall inner) {
         return invocation -> {
             AtomicBoolean started = new AtomicBoolean();

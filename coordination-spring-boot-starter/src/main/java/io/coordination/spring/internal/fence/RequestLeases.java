@@ -5,11 +5,14 @@ import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
 import java.util.function.Supplier;
 
-/** A lease that outlives its request must not fence the next requests of that thread, which would fail once it is lost. */
+/**
+ * Detaches the leases that a web request has left open from the request's thread. Otherwise they would fence the
+ * transactions of the next requests on that thread, which would fail once such a lease is lost.
+ */
 public record RequestLeases(Supplier<FenceRuntime> fences) implements ServletRequestListener {
 
     @Override
     public void requestDestroyed(ServletRequestEvent event) {
-        fences.get().threadLeases().ifPresent(FencingListener.ThreadLeases::forgetFrameless);
+        fences.get().threadLeases().ifPresent(FencingListener.ThreadLeases::forgetLeasesWithoutFrame);
     }
 }

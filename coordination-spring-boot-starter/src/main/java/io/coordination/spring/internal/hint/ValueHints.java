@@ -75,20 +75,16 @@ public final class ValueHints {
 
     /** Returns the class and its type arguments, except those of the platform. */
     private static Stream<Class<?>> classesIn(@Nullable Type type) {
-        if (type instanceof ParameterizedType generic) {
-            return Stream.concat(Stream.of(generic.getRawType()), Stream.of(generic.getActualTypeArguments()))
-                    .flatMap(ValueHints::classesIn);
-        } else if (type instanceof WildcardType wildcard) {
-            return classesIn(wildcard.getUpperBounds()[0]);
-        } else if (type instanceof GenericArrayType array) {
-            return classesIn(array.getGenericComponentType());
-        } else if (type instanceof Class<?> plain && plain.isArray()) {
-            return classesIn(plain.getComponentType());
-        }
-        return type instanceof Class<?> plain
-                        && !plain.isPrimitive()
-                        && !plain.getName().matches("(javax?|jdk|sun|kotlin)\\..*")
-                ? Stream.of(plain)
-                : Stream.empty();
+        return switch (type) {
+            case ParameterizedType generic ->
+                Stream.concat(Stream.of(generic.getRawType()), Stream.of(generic.getActualTypeArguments()))
+                        .flatMap(ValueHints::classesIn);
+            case WildcardType wildcard -> classesIn(wildcard.getUpperBounds()[0]);
+            case GenericArrayType array -> classesIn(array.getGenericComponentType());
+            case Class<?> plain when plain.isArray() -> classesIn(plain.getComponentType());
+            case Class<?> plain
+            when !plain.isPrimitive() && !plain.getName().matches("(javax?|jdk|sun|kotlin)\\..*") -> Stream.of(plain);
+            case null, default -> Stream.empty();
+        };
     }
 }

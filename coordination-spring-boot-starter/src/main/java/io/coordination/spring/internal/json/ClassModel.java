@@ -113,18 +113,20 @@ final class ClassModel {
     }
 
     private void collect(Type type, Set<Class<?>> classes) {
-        if (type instanceof ParameterizedType generic) {
-            collectClass((Class<?>) generic.getRawType(), classes);
-            Stream.of(generic.getActualTypeArguments()).forEach(argument -> collect(argument, classes));
-        } else if (type instanceof GenericArrayType array) {
-            collect(array.getGenericComponentType(), classes);
-        } else if (type instanceof WildcardType wildcard) {
-            collect(wildcard.getUpperBounds()[0], classes);
-        } else if (type instanceof Class<?> plain) {
-            collectClass(plain, classes);
-            if (plain.getTypeParameters().length > 0) {
-                classes.add(Object.class);
+        switch (type) {
+            case ParameterizedType generic -> {
+                collectClass((Class<?>) generic.getRawType(), classes);
+                Stream.of(generic.getActualTypeArguments()).forEach(argument -> collect(argument, classes));
             }
+            case GenericArrayType array -> collect(array.getGenericComponentType(), classes);
+            case WildcardType wildcard -> collect(wildcard.getUpperBounds()[0], classes);
+            case Class<?> plain -> {
+                collectClass(plain, classes);
+                if (plain.getTypeParameters().length > 0) {
+                    classes.add(Object.class);
+                }
+            }
+            default -> {}
         }
     }
 

@@ -151,23 +151,23 @@ public final class Fingerprints {
     }
 
     private static String canonicalForm(@Nullable Object json, Predicate<@Nullable Object> isIgnored) {
-        if (json instanceof Map<?, ?> object) {
-            return object.entrySet().stream()
-                    .filter(property -> !isIgnored.test(property.getValue()))
-                    .map(property ->
-                            canonicalForm(property.getKey(), isIgnored) + canonicalForm(property.getValue(), isIgnored))
-                    .sorted()
-                    .collect(Collectors.joining(",", "{", "}"));
-        }
-        if (json instanceof List<?> array) {
-            return array.stream()
-                    .map(element -> canonicalForm(element, isIgnored))
-                    .collect(Collectors.joining(",", "[", "]"));
-        }
-        if (json instanceof Number number) {
-            return PlainJson.toDecimal(number).stripTrailingZeros().toString();
-        }
-        return json instanceof String text ? text.length() + ":" + text : String.valueOf(json);
+        return switch (json) {
+            case Map<?, ?> object ->
+                object.entrySet().stream()
+                        .filter(property -> !isIgnored.test(property.getValue()))
+                        .map(property -> canonicalForm(property.getKey(), isIgnored)
+                                + canonicalForm(property.getValue(), isIgnored))
+                        .sorted()
+                        .collect(Collectors.joining(",", "{", "}"));
+            case List<?> array ->
+                array.stream()
+                        .map(element -> canonicalForm(element, isIgnored))
+                        .collect(Collectors.joining(",", "[", "]"));
+            case Number number ->
+                PlainJson.toDecimal(number).stripTrailingZeros().toString();
+            case String text -> text.length() + ":" + text;
+            case null, default -> String.valueOf(json);
+        };
     }
 
     private static String digest(String text) {

@@ -128,17 +128,15 @@ public final class CoordinationLifecycle implements SmartLifecycle {
     }
 
     /** Evaluates the condition of {@link #keepAliveIf} again. May be called from any thread. */
-    public void updateKeepAlive() {
-        synchronized (this) {
-            if (isComponentRunning && keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
-                keepAliveThread =
-                        Workers.newThread("coordination-keep-alive", CoordinationLifecycle::sleepUntilInterrupted);
-                keepAliveThread.setDaemon(false);
-                keepAliveThread.start();
-            } else if (!isComponentRunning && keepAliveThread != null) {
-                keepAliveThread.interrupt();
-                keepAliveThread = null;
-            }
+    public synchronized void updateKeepAlive() {
+        if (isComponentRunning && keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
+            keepAliveThread =
+                    Workers.newThread("coordination-keep-alive", CoordinationLifecycle::sleepUntilInterrupted);
+            keepAliveThread.setDaemon(false);
+            keepAliveThread.start();
+        } else if (!isComponentRunning && keepAliveThread != null) {
+            keepAliveThread.interrupt();
+            keepAliveThread = null;
         }
     }
 

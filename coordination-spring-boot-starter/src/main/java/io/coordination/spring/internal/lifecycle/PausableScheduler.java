@@ -52,10 +52,8 @@ public final class PausableScheduler implements Scheduler {
         };
     }
 
-    public void pause() {
-        synchronized (this) {
-            isPaused = true;
-        }
+    public synchronized void pause() {
+        isPaused = true;
     }
 
     public void resume() {

@@ -143,7 +143,7 @@ public final class WorkProblems {
                 .values()
                 .stream()
                 .map(own -> {
-                    DeadLetter last = own.get(own.size() - 1);
+                    DeadLetter last = own.getLast();
                     return found(
                             last,
                             "letters " + node + last.subscriber(),

@@ -26,7 +26,6 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
         return method.result().isStage() ? runUntilCompleted(call) : runUntilReturned(call);
     }
 
-    @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     private @Nullable Object runUntilReturned(OperationCall call) throws Throwable {
         Result result;
         try {

@@ -86,7 +86,7 @@ public final class OperationGraph {
                 .distinct()
                 .sorted()
                 .forEach(dependency -> findCycles(dependency, path, visited, problems));
-        path.remove(path.size() - 1);
+        path.removeLast();
         visited.add(name);
     }
 }

@@ -29,15 +29,15 @@ public final class TransactionManagers
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
-        if (bean instanceof ConfigurableTransactionManager manager) {
-            TransactionTracker.attachTo(manager).add(this);
-            managers.add(manager);
-        } else if (bean instanceof TransactionTracker.Participant participant) {
-            participants.add(participant);
-        } else if (bean instanceof DistributedLockManager locks) {
-            commitChecks.add(locks::ensureHeld);
-        } else if (bean instanceof DurableOperations operations) {
-            commitChecks.add(operations::ensureNotAborted);
+        switch (bean) {
+            case ConfigurableTransactionManager manager -> {
+                TransactionTracker.attachTo(manager).add(this);
+                managers.add(manager);
+            }
+            case TransactionTracker.Participant participant -> participants.add(participant);
+            case DistributedLockManager locks -> commitChecks.add(locks::ensureHeld);
+            case DurableOperations operations -> commitChecks.add(operations::ensureNotAborted);
+            default -> {}
         }
         return bean;
     }

@@ -23,20 +23,15 @@ import org.springframework.web.ErrorResponse;
 record ErrorResponses(String message, @Nullable Throwable cause, ProblemDetail body) implements Serializable {
 
     ErrorResponse copy(Throwable failure) {
-        if (failure instanceof LockDeadlockException original) {
-            return new LockDeadlock(original);
-        } else if (failure instanceof LockNotAcquiredException original) {
-            return new LockNotAcquired(original);
-        } else if (failure instanceof OperationRejectedException original) {
-            return new OperationRejected(original);
-        } else if (failure instanceof OperationTimeoutException original) {
-            return new OperationTimeout(original);
-        } else if (failure instanceof DurableOperationException original) {
-            return new DurableOperation(original);
-        } else if (failure instanceof MessageRefusedException original) {
-            return new MessageRefused(original);
-        }
-        return new StaleSnapshot();
+        return switch (failure) {
+            case LockDeadlockException original -> new LockDeadlock(original);
+            case LockNotAcquiredException original -> new LockNotAcquired(original);
+            case OperationRejectedException original -> new OperationRejected(original);
+            case OperationTimeoutException original -> new OperationTimeout(original);
+            case DurableOperationException original -> new DurableOperation(original);
+            case MessageRefusedException original -> new MessageRefused(original);
+            default -> new StaleSnapshot();
+        };
     }
 
     private interface Response extends ErrorResponse {

@@ -14,9 +14,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.generate.NameGenerator;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.cache.annotation.Cacheable;
@@ -36,7 +36,7 @@ class AnnotatedMethodHintsTests {
     static void runAotProcessing() {
         var context = new AnnotationConfigApplicationContext();
         context.register(Beans.class);
-        var classNameGenerator = new ClassNameGenerator(ClassName.get(Beans.class));
+        var classNameGenerator = new NameGenerator(ClassName.get(Beans.class));
         new ApplicationContextAotGenerator()
                 .processAheadOfTime(
                         context, new DefaultGenerationContext(classNameGenerator, new InMemoryGeneratedFiles(), hints));

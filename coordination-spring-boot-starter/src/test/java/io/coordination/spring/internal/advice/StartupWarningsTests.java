@@ -241,7 +241,8 @@ class StartupWarningsTests {
                 type,
                 Map.of(
                         type.getMethod("ship", long.class),
-                        new SelfInvocations.Annotations(Set.of("order"), null, false, List.of())));
+                        new SelfInvocations.Annotations(
+                                Set.of(new SelfInvocations.Lock("order", "", "")), null, false, List.of())));
 
         assertThat(output).doesNotContain("on the same object");
     }

@@ -52,22 +52,37 @@ class TenantAfterCommitTests {
         try (HikariDataSource pool = Shop.pool(database);
                 Shop shop = start(choosingSchema(server, pool, defaultSchema(server, database)), database, states)) {
             shrinkToOne(pool);
-            shop.inTransaction(() -> afterCommit(() -> payBoth(shop, "only table")));
-
+            usesTheOnlyTableWithoutASecondConnection(shop);
             copyTableOfStates(server, shop);
-            onRequestOfTenant = () -> pool.setMaximumPoolSize(10);
-            shop.inTransaction(() -> afterCommit(() -> asTenant(() -> pay(shop, "plain", "full"))));
-            assertThat(output).contains("name its schema in coordination.jdbc.state-table");
-
-            shop.inTransaction(() -> afterCommit(() -> asTenant(() -> {
-                payBoth(shop, "free");
-                setTimer(shop, "free");
-            })));
-
-            assertThat(keysIn(shop, states)).containsExactly("only table", "only table");
-            assertThat(keysIn(shop, tenant + "." + states)).containsExactly("free", "free", "full");
-            asTenant(() -> assertThat(cancelTimer(shop, "free")).isTrue());
+            waitsForAConnectionOfTheTenantAndWarns(shop, pool, output);
+            usesAFreeConnectionOfTheTenant(shop);
         }
+    }
+
+    private void usesTheOnlyTableWithoutASecondConnection(Shop shop) {
+        shop.inTransaction(() -> afterCommit(() -> payBoth(shop, "only table")));
+
+        assertThat(keysIn(shop, states)).containsExactly("only table", "only table");
+    }
+
+    private void waitsForAConnectionOfTheTenantAndWarns(Shop shop, HikariDataSource pool, CapturedOutput output) {
+        onRequestOfTenant = () -> pool.setMaximumPoolSize(10);
+
+        shop.inTransaction(() -> afterCommit(() -> asTenant(() -> pay(shop, "plain", "full"))));
+
+        assertThat(output).contains("name its schema in coordination.jdbc.state-table");
+        assertThat(keysIn(shop, tenant + "." + states)).containsExactly("full");
+    }
+
+    private void usesAFreeConnectionOfTheTenant(Shop shop) {
+        shop.inTransaction(() -> afterCommit(() -> asTenant(() -> {
+            payBoth(shop, "free");
+            setTimer(shop, "free");
+        })));
+
+        assertThat(keysIn(shop, states)).containsExactly("only table", "only table");
+        assertThat(keysIn(shop, tenant + "." + states)).containsExactly("free", "free", "full");
+        asTenant(() -> assertThat(cancelTimer(shop, "free")).isTrue());
     }
 
     @ParameterizedTest

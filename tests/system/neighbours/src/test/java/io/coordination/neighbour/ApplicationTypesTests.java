@@ -57,8 +57,7 @@ class ApplicationTypesTests {
                             "current-thread", context -> Thread.currentThread().toString()))
                     .result()
                     .get();
-            // Spring Boot ignores the setting before Java 21
-            assertThat(thread).startsWith(Runtime.version().feature() >= 21 ? "VirtualThread[" : "Thread[");
+            assertThat(thread).startsWith("VirtualThread[");
         }
     }
 

@@ -28,7 +28,7 @@ final class NodePrograms {
     }
 
     static Path findNodeExecutable() {
-        return Program.find("Install Node 18 or newer", "node", "nodejs");
+        return Program.find("Install Node.js 26 or newer", "node", "nodejs");
     }
 
     /** Extracts a WebJar as a Node.js module with the given name. */

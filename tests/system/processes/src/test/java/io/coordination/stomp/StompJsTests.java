@@ -28,7 +28,6 @@ class StompJsTests {
         NodePrograms.findNodeExecutable();
         nodePrograms = new NodePrograms(folder);
         nodePrograms.addModule("stomp__stompjs", "@stomp/stompjs");
-        nodePrograms.addModule("ws", "ws");
     }
 
     @Test

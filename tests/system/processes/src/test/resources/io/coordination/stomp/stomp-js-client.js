@@ -1,6 +1,5 @@
 // stomp.js against the hub: node stomp-js-client.js ws://...  Prints one line for each thing that happened.
 const { Client } = require("@stomp/stompjs");
-globalThis.WebSocket ??= require("ws");
 
 const say = (...words) => console.log(words.join(" "));
 const client = new Client({

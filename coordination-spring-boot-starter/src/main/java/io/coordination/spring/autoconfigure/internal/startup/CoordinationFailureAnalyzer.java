@@ -24,33 +24,35 @@ public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<T
                     setup.getReason(),
                     "Fix the problem described above. See the property " + setup.getName() + ".",
                     setup);
-        } else if (cause instanceof LinkException) {
-            return new FailureAnalysis(
-                    String.valueOf(cause.getMessage()),
-                    "Fix the problem described above. With a database or Redis,"
-                            + " coordination.peers.enabled=false starts the application without links."
-                            + " It then shares locks, but no messages.",
-                    cause);
-        } else if (cause instanceof DataDirectoryException
-                || cause instanceof MissingStore.MissingStoreException
-                || cause instanceof BootVersionCheck.UnsupportedBootException) {
-            return new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
-        } else if (cause instanceof SeveralLeaseStoresException) {
-            return new FailureAnalysis(
-                    String.valueOf(cause.getMessage()),
-                    "Remove all but one of these beans, or mark the one to use with @Primary."
-                            + " Two stores would each grant the same lock.",
-                    cause);
-        } else if (cause instanceof InvalidAnnotationException) {
-            return new FailureAnalysis(
-                    String.valueOf(cause.getMessage()),
-                    "Change the annotations, or the settings under coordination, as described for each"
-                            + " problem. A method that Spring cannot intercept can acquire its lock or run its"
-                            + " operation programmatically: DistributedLockManager.run(...),"
-                            + " AtomicOperationExecutor.execute(...).",
-                    cause);
         }
-        return null;
+        return switch (cause) {
+            case LinkException _ ->
+                new FailureAnalysis(
+                        String.valueOf(cause.getMessage()),
+                        "Fix the problem described above. With a database or Redis,"
+                                + " coordination.peers.enabled=false starts the application without links."
+                                + " It then shares locks, but no messages.",
+                        cause);
+            case DataDirectoryException _,
+                    MissingStore.MissingStoreException _,
+                    BootVersionCheck.UnsupportedBootException _ ->
+                new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
+            case SeveralLeaseStoresException _ ->
+                new FailureAnalysis(
+                        String.valueOf(cause.getMessage()),
+                        "Remove all but one of these beans, or mark the one to use with @Primary."
+                                + " Two stores would each grant the same lock.",
+                        cause);
+            case InvalidAnnotationException _ ->
+                new FailureAnalysis(
+                        String.valueOf(cause.getMessage()),
+                        "Change the annotations, or the settings under coordination, as described for each"
+                                + " problem. A method that Spring cannot intercept can acquire its lock or run its"
+                                + " operation programmatically: DistributedLockManager.run(...),"
+                                + " AtomicOperationExecutor.execute(...).",
+                        cause);
+            default -> null;
+        };
     }
 
     /** Thrown at startup when the application defines several lease stores and none of them is primary. */

@@ -26,7 +26,8 @@ class LockPanelTests {
             assertThat(page.text("#locks-news"))
                     .isEqualTo("A seat’s lock is held for 10 s. Then 3 waiters hold it for 1 s each.");
             assertThat(page.count("#evening .locked")).isEqualTo(1);
-            assertThat(page.text("#held") + page.text("#history")).doesNotContain("hold-demo", "election", "coordination-");
+            assertThat(page.text("#held") + page.text("#history"))
+                    .doesNotContain("hold-demo", "election", "coordination-");
         });
         JsonNode held = new BoxOfficeApi(http)
                 .get("/actuator/coordination?name=seat")

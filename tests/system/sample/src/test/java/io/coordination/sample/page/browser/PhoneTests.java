@@ -43,7 +43,9 @@ class PhoneTests {
                 assertThat(widths).containsExactly((long) width, (long) width);
                 assertThat(page.<List<String>>runWithScriptFile("reach.js", "return overflowing()"))
                         .isEmpty();
-                assertThat(page.<Boolean>executeScript(CODE_FOLLOWS_RESULTS)).as(tab).isTrue();
+                assertThat(page.<Boolean>executeScript(CODE_FOLLOWS_RESULTS))
+                        .as(tab)
+                        .isTrue();
             }
         }
     }
