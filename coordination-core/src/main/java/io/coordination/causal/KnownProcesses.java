@@ -61,7 +61,7 @@ final class KnownProcesses {
     }
 
     /** Returns null if the sender is unknown. */
-    @SuppressWarnings("ReferenceEquality") // An equal but distinct id only causes another lookup
+    // An equal but distinct id only causes another lookup
     @Nullable
     SenderLog log(ProcessId sender) {
         if (sender != lastSender) {

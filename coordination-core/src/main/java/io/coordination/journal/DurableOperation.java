@@ -120,7 +120,7 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
          * would otherwise still be held after that owner's lease in the journal has expired.
          */
         @Override
-        @SuppressWarnings("ReferenceEquality") // an equal duration was chosen on purpose
+        // Compares by identity, because an equal duration was chosen on purpose
         public LockOptions lockOptions(LockOptions configured) {
             Duration lease = components.context().settings().lease();
             boolean isDefault = configured.renew()

@@ -179,7 +179,7 @@ public record LockOptions(
     }
 
     /** Whether these options have kept the lease of the fixed defaults, although another one is configured. */
-    @SuppressWarnings("ReferenceEquality") // an equal duration was chosen on purpose
+    // Compares by identity, because an equal duration was chosen on purpose
     boolean ignores(LockOptions configured) {
         return lease == DEFAULTS.lease && !lease.equals(configured.lease);
     }

@@ -142,7 +142,7 @@ public record OperationOptions(
     }
 
     /** Whether these options stem from the fixed defaults, and have kept a timeout that is configured otherwise. */
-    @SuppressWarnings("ReferenceEquality") // an equal duration was chosen on purpose
+    // Compares by identity, because an equal duration was chosen on purpose
     boolean ignores(OperationOptions configured) {
         return cancelGrace == DEFAULTS.cancelGrace
                 && configured.cancelGrace != cancelGrace

@@ -104,25 +104,23 @@ final class Dialer {
                 failure instanceof EOFException && address.getScheme().equals("wss");
         // Where the scheme is not the problem, ws would mislead, because the link may be encrypted within the WebSocket
         String hostAndPort = address.getAuthority();
-        return switch (failure) {
-            case UnknownHostException _ ->
-                "there is no host named " + address.getHost() + " (" + hostAndPort
-                        + "): check the name in coordination.peers, and DNS.";
-            case SocketTimeoutException _ ->
-                hostAndPort + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds()
-                        + " s: check that the instance is running and that no firewall blocks it.";
-            case SSLException _, isTlsClosedEarly _ ->
-                "the TLS connection to " + address + " failed: " + detail
-                        + ". Check that both instances use an SSL bundle that trusts the other's certificate, that"
-                        + " the certificate contains this host name, and that the port uses TLS.";
-            case ConnectException _ ->
-                "nothing is listening at " + hostAndPort
-                        + ", so the instance has stopped, has not started yet, or has another address.";
-            default ->
-                address + " did not respond like a hub: " + detail
-                        + ". Check that the port is the coordination.peers.port of an instance, and whether it expects"
-                        + " wss or ws.";
-        };
+        if (failure instanceof UnknownHostException) {
+            return "there is no host named " + address.getHost() + " (" + hostAndPort
+                    + "): check the name in coordination.peers, and DNS.";
+        } else if (failure instanceof SocketTimeoutException) {
+            return hostAndPort + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds()
+                    + " s: check that the instance is running and that no firewall blocks it.";
+        } else if (failure instanceof SSLException || isTlsClosedEarly) {
+            return "the TLS connection to " + address + " failed: " + detail
+                    + ". Check that both instances use an SSL bundle that trusts the other's certificate, that"
+                    + " the certificate contains this host name, and that the port uses TLS.";
+        } else if (failure instanceof ConnectException) {
+            return "nothing is listening at " + hostAndPort
+                    + ", so the instance has stopped, has not started yet, or has another address.";
+        }
+        return address + " did not respond like a hub: " + detail
+                + ". Check that the port is the coordination.peers.port of an instance, and whether it expects"
+                + " wss or ws.";
     }
 
     private static String describeFailure(URI address, int status) {

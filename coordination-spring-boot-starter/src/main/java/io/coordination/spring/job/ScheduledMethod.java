@@ -61,7 +61,6 @@ public record ScheduledMethod(Object target, Method method) {
 
     /** Beans are compared by identity. */
     @Override
-    @SuppressWarnings("ReferenceEquality")
     public boolean equals(@Nullable Object other) {
         return other instanceof ScheduledMethod that && target == that.target && method.equals(that.method);
     }

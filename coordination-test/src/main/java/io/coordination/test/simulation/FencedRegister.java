@@ -13,7 +13,7 @@ final class FencedRegister {
     private @Nullable Lease lastWriter;
 
     /** Returns whether the write was accepted. */
-    @SuppressWarnings("ReferenceEquality") // leases are compared by identity
+    // Leases are compared by identity
     boolean write(Lease lease) {
         long token = lease.token().value();
         if (token < highestToken) {

@@ -290,7 +290,7 @@ final class PeerScript {
             return current;
         }
 
-        @SuppressWarnings("ReferenceEquality") // claims are compared by identity
+        // Claims are compared by identity
         private void trackToken() {
             Claim claim = node().requester().claims.get(SEAT);
             if (claim != null && claim != lastSeenClaim && PeerInternals.isHeld(claim, now())) {

@@ -258,7 +258,7 @@ final class PeerWalk {
     }
 
     /** Checks the invariants that must hold after every event. */
-    @SuppressWarnings("ReferenceEquality") // claims are compared by identity
+    // Claims are compared by identity
     private void checkInvariants() {
         Member holder = null;
         for (Member member : members) {
@@ -544,7 +544,7 @@ final class PeerWalk {
          * Releases the lease once this member has held it, and otherwise keeps requesting it. Used after the faults
          * have stopped.
          */
-        @SuppressWarnings("ReferenceEquality") // claims are compared by identity
+        // Claims are compared by identity
         void releaseIfServed() {
             Claim claim = claim();
             if (claim != null && claim == lastSeenClaim || served && claim != null && !claim.isHeld()) {

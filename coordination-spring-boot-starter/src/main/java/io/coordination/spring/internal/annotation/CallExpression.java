@@ -59,6 +59,7 @@ public record CallExpression(
         return new CallExpression(source, expression, rules.reads, keyText, contextFactory);
     }
 
+    @SuppressWarnings("deprecation") // Spring 6 and 7.0 have no builder
     private static @Nullable SpelExpression parse(ExpressionText source, AnnotationAttributes attributes) {
         List<String> problems = attributes.problems();
         int initialProblemCount = problems.size();

@@ -117,7 +117,6 @@ final class CoordinatedCacheInterceptor extends CacheInterceptor {
     }
 
     /** The proxy of a manager costs as much as all checks of a hit. */
-    @SuppressWarnings("ReferenceEquality")
     private @Nullable Cache findWithoutProxy(Set<String> names, CacheResolver resolver) {
         if (names.size() == 1 && resolver.getClass() == SimpleCacheResolver.class) {
             for (Manager manager : managers) {

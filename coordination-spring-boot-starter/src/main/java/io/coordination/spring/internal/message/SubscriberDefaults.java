@@ -32,7 +32,6 @@ final class SubscriberDefaults {
     }
 
     /** Gives the configured options to a subscriber without any, and warns if its own have lost the configured attempts. */
-    @SuppressWarnings("ReferenceEquality")
     Subscriber<?> applyTo(Subscriber<?> subscriber) {
         SubscriberOptions own = subscriber.options();
         if (own.timeout() != FIXED.timeout() && own.firstBackoff() != FIXED.firstBackoff()) {
