@@ -283,7 +283,7 @@ final class LocalTopics {
         }
     }
 
-    private CompletableFuture<Void> leaveAfter(CompletableFuture<?> listenersStopped) {
+    private CompletableFuture<@Nullable Void> leaveAfter(CompletableFuture<?> listenersStopped) {
         topicsByName.values().forEach(DurableTopic::stop);
         return CompletableFuture.allOf(listenersStopped, heartbeatTask.stop())
                 .thenRunAsync(() -> topicsByName.values().forEach(this::leave), executor);

@@ -173,7 +173,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         return stopListeners().thenComposeAsync(stopped -> broadcast.finish(), topics.executor);
     }
 
-    private CompletableFuture<Void> stopListeners() {
+    private CompletableFuture<@Nullable Void> stopListeners() {
         return CompletableFuture.allOf(topics.allListeners().map(this::stop).toArray(CompletableFuture[]::new));
     }
 

@@ -261,7 +261,7 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
         stepper.act(now -> groups.values().forEach(member -> member.at(now).leave()));
     }
 
-    private CompletableFuture<Void> leave(String reason, long now) {
+    private CompletableFuture<@Nullable Void> leave(String reason, long now) {
         return CompletableFuture.allOf(groups.values().stream()
                 .map(member -> {
                     member.at(now).leave();

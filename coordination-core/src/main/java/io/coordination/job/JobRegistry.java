@@ -162,7 +162,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      * Returns a future that completes when the outcomes of all finished runs have been stored, or storing them has
      * failed.
      */
-    public CompletableFuture<Void> flush() {
+    public CompletableFuture<@Nullable Void> flush() {
         return CompletableFuture.allOf(worker.withLock(
                 now -> worker.jobs.values().stream().map(worker::whenEndStored).toArray(CompletableFuture<?>[]::new)));
     }

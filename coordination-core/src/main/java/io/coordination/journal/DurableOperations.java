@@ -56,7 +56,7 @@ public final class DurableOperations implements AutoCloseable {
     public <A, R> DurableOperationBuilder<A, R> define(String name, Class<A> argumentType, Class<R> resultType) {
         @SuppressWarnings("unchecked") // the codec reads the declared type
         var arguments = new DurableOperationBuilder.Arguments<A>(
-                List.of(argumentType), Collections::<@Nullable Object>singletonList, values -> (A) values.get(0));
+                List.of(argumentType), Collections::singletonList, values -> (A) values.get(0));
         return new DurableOperationBuilder<>(name, arguments, resultType, components);
     }
 

@@ -98,6 +98,7 @@ public interface DistributedLockManager extends AutoCloseable {
     }
 
     /** Like {@link #call}, but returns no result. */
+    @SuppressWarnings("NullAway") // it does not see that the type argument is nullable
     default <X extends Exception> void run(Resource resource, LockOptions options, LockedRun<X> body)
             throws InterruptedException, X {
         this.<@Nullable Void, X>call(resource, options, lease -> {
@@ -173,6 +174,7 @@ public interface DistributedLockManager extends AutoCloseable {
     }
 
     /** Like {@link #callAll}, but returns no result. */
+    @SuppressWarnings("NullAway") // it does not see that the type argument is nullable
     default <X extends Exception> void runAll(LockSet locks, LockedRun<X> body) throws InterruptedException, X {
         this.<@Nullable Void, X>callAll(locks, lease -> {
             body.run(lease);

@@ -98,6 +98,7 @@ public final class Operation<T extends @Nullable Object> {
      *
      * @throws IllegalArgumentException if the members have a circular dependency, or two of them have the same id
      */
+    @SuppressWarnings("NullAway") // it does not see that the type argument is nullable
     public static Operation<@Nullable Void> group(String name, List<? extends Operation<?>> members) {
         List<Operation<?>> ordered = DependencyOrder.sortGroup(members);
         return of(name, context -> {

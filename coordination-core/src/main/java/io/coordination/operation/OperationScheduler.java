@@ -283,7 +283,7 @@ final class OperationScheduler {
     List<String> findDeadlock(OperationTask unstarted) {
         Stream<Wait> waits = unstarted.state == OperationTask.State.WAITING
                 ? unstarted.prerequisites.stream().map(Wait.OnOperation::new)
-                : unstarted.key == null ? Stream.empty() : Stream.of(new Wait.OnKey(unstarted.key));
+                : Stream.ofNullable(unstarted.key).map(Wait.OnKey::new);
         for (Wait wait : waits.toList()) {
             if (new WaitGraph(queue, unstarted).search(wait) instanceof WaitResolution.Deadlock deadlock) {
                 return deadlock.path();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@SuppressWarnings("deprecation") // scripts/matrix runs it on versions of Micrometer whose handler has no builder
 class ObservedOperationsTests {
 
     private final ObservationRegistry observations = ObservationRegistry.create();

@@ -64,6 +64,7 @@ public record LeaderMethod(
     }
 
     /** Returns a call that runs {@code inner} only on the leader. */
+    @SuppressWarnings("NullAway") // it does not see that the type argument is nullable
     public MethodCall wrap(MethodCall inner) {
         return invocation -> {
             AtomicBoolean started = new AtomicBoolean();

@@ -26,6 +26,7 @@ public record BlockingOperation(OperationMethod method, RunningTransaction trans
         return method.result().isStage() ? runUntilCompleted(call) : runUntilReturned(call);
     }
 
+    @SuppressWarnings("NullAway") // it does not see that the type argument is nullable
     private @Nullable Object runUntilReturned(OperationCall call) throws Throwable {
         Result result;
         try {

@@ -98,7 +98,7 @@ class PlainCacheComparisonTests {
         private static final long serialVersionUID = 1L;
 
         public int version;
-        public List<Integer> discounts = new ArrayList<>();
+        public ArrayList<Integer> discounts = new ArrayList<>();
 
         static Product of(int version) {
             Product product = new Product();

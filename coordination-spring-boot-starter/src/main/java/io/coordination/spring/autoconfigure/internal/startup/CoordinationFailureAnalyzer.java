@@ -51,7 +51,7 @@ public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<T
                                 + " operation programmatically: DistributedLockManager.run(...),"
                                 + " AtomicOperationExecutor.execute(...).",
                         cause);
-            default -> null;
+            case null, default -> null;
         };
     }
 
