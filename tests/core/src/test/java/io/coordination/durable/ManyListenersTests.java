@@ -295,7 +295,7 @@ class ManyListenersTests {
                         skipped,
                         Mutant.of(
                                 SharedListener.class,
-                                "Gap.after(page.get(page.size() - 1))",
+                                "Gap.after(page.getLast())",
                                 "new Gap(0, entry.position(), entry.key())")),
                 new Mutation(
                         "a gap continues in another log",
