@@ -84,7 +84,7 @@ final class CommittedMessages {
             waiting.add(message);
         }
         if (isFirst) {
-            execute(this::publishAll);
+            SubscriberQueues.executeOrRun(workers, this::publishAll);
         }
     }
 
@@ -182,16 +182,7 @@ final class CommittedMessages {
         if (stage.getNumberOfDependents() == 0) {
             completion.run();
         } else {
-            execute(completion);
-        }
-    }
-
-    private void execute(Runnable task) {
-        try {
-            workers.execute(task);
-        } catch (RuntimeException | Error rejected) {
-            // No thread is available. Run the task on the calling thread, or dependents would wait forever
-            task.run();
+            SubscriberQueues.executeOrRun(workers, completion);
         }
     }
 }

@@ -44,9 +44,8 @@ final class DigestSender {
      * lists them all.
      */
     private long changeDelay() {
-        return Math.max(
-                MIN_CHANGE_DELAY,
-                Math.min(RemoteProcess.STALL_TIMEOUT / 2, processes.remotes.size() * MIN_CHANGE_DELAY / 10));
+        return Math.clamp(
+                processes.remotes.size() * MIN_CHANGE_DELAY / 10, MIN_CHANGE_DELAY, RemoteProcess.STALL_TIMEOUT / 2);
     }
 
     void scheduleDigest(long nanos) {
@@ -93,11 +92,8 @@ final class DigestSender {
             RemoteProcess sender = processes.remotes.get(progress.process());
             SenderLog log = processes.log(progress.process());
             if (sender != null && log != null && sender != from && sender.linked) {
-                scheduleDigest(
-                        sender,
-                        progress.handled() > 0 && progress.handled() <= log.lastAwaitingConfirmation
-                                ? now
-                                : now + changeDelay());
+                boolean isAwaited = progress.handled() > 0 && progress.handled() <= log.lastAwaitingConfirmation;
+                scheduleDigest(sender, isAwaited ? now : now + changeDelay());
             }
         }
     }
@@ -115,7 +111,7 @@ final class DigestSender {
         if (!due.isEmpty()) {
             boolean isBusy = processes.logs.values().stream().anyMatch(log -> log.handled() < log.delivered());
             for (RemoteProcess remote : due) {
-                long backoff = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, 2 * remote.digestInterval));
+                long backoff = Math.clamp(2 * remote.digestInterval, MIN_INTERVAL, MAX_INTERVAL);
                 remote.digestInterval = isBusy
                         ? Math.max(RemoteProcess.STALL_TIMEOUT / 4, changeDelay())
                         : isBroadcastDue ? MIN_INTERVAL : backoff;
@@ -123,10 +119,9 @@ final class DigestSender {
             }
             send(due, phase);
         }
-        processes
-                .remotes
-                .values()
-                .forEach(remote -> effects.scheduleTick(remote.linked ? remote.nextDigestAt : Alarm.NEVER));
+        for (RemoteProcess remote : processes.remotes.values()) {
+            effects.scheduleTick(remote.linked ? remote.nextDigestAt : Alarm.NEVER);
+        }
     }
 
     void send(Collection<RemoteProcess> recipients, Phase phase) {

@@ -16,33 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores a durable message in the caller's transaction, and decides whether it is broadcast after the commit. With a
  * {@link MessageLog}, that is necessary only while some subscriber does not read the log. Thread-safe.
+ *
+ * @param receivers supplies the other processes that a broadcast would reach, or null while some may be unknown
+ * @param logCapacity separate from the capacity of the broadcast, which may be full while the log accepts messages
  */
-final class DurablePublisher {
-
-    private final DurableMessages sender;
-    private final @Nullable MessageLog log;
-    private final Supplier<@Nullable List<ProcessId>> receivers;
-    private final Transactions transactions;
-    private final Observers<MessageObserver> observers;
-
-    /** Separate from the capacity of the broadcast, which may be full while the log accepts messages. */
-    private final MessageCapacity logCapacity;
-
-    /** @param receivers supplies the other processes that a broadcast would reach, or null while some may be unknown */
-    DurablePublisher(
-            DurableMessages sender,
-            @Nullable MessageLog log,
-            Supplier<@Nullable List<ProcessId>> receivers,
-            Transactions transactions,
-            RefusalFactory refusalFactory,
-            long maxBytes) {
-        this.sender = sender;
-        this.log = log;
-        this.receivers = receivers;
-        this.transactions = transactions;
-        this.observers = refusalFactory.observers();
-        this.logCapacity = new MessageCapacity(refusalFactory, maxBytes);
-    }
+record DurablePublisher(
+        DurableMessages sender,
+        @Nullable MessageLog log,
+        Supplier<@Nullable List<ProcessId>> receivers,
+        Transactions transactions,
+        Observers<MessageObserver> observers,
+        MessageCapacity logCapacity) {
 
     CompletionStage<MessageId> publish(String topic, Body payload, PublishOptions options) {
         if (log == null || !log.exists()) {

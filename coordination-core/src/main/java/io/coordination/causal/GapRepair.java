@@ -56,9 +56,8 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
         }
         List<ProcessId> sourceProcesses = findSources(log);
         if (!sourceProcesses.isEmpty()) {
-            effects.send(
-                    sourceProcesses.get(log.requestAttempts % sourceProcesses.size()),
-                    new ResendRequest(log.sender, ranges));
+            ProcessId source = sourceProcesses.get(log.requestAttempts % sourceProcesses.size());
+            effects.send(source, new ResendRequest(log.sender, ranges));
         }
         log.nextRequestAt = now + ExponentialBackoff.nanos(INITIAL_DELAY, ++log.requestAttempts, MAX_DELAY);
     }
@@ -97,7 +96,7 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
     void respond(ProcessId requester, ResendRequest request) {
         SenderLog log = processes.log(request.sender());
         long lastDiscarded = log != null ? log.discarded() : processes.delivered(request.sender());
-        if (request.ranges().get(0).first() <= lastDiscarded) {
+        if (request.ranges().getFirst().first() <= lastDiscarded) {
             effects.send(requester, new Forgotten(request.sender(), lastDiscarded));
             return;
         }

@@ -130,16 +130,14 @@ record HandlerCall(
 
     private static <T> boolean handleUnlessDuplicate(
             Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId stableId) throws Exception {
+        MessageHandler<T> handler = subscriber.handler();
         Inbox inbox = subscriber.options().inbox();
         if (inbox == null) {
-            subscriber.handler().handle(message);
+            handler.handle(message);
             return true;
         }
-        return inbox.handleOnce(
-                subscriber.name(),
-                stableId,
-                new HandlerInvocation(
-                        subscriber.handler(), () -> subscriber.handler().handle(message)));
+        HandlerInvocation invocation = new HandlerInvocation(handler, () -> handler.handle(message));
+        return inbox.handleOnce(subscriber.name(), stableId, invocation);
     }
 
     private void handleAsDeadLetter(

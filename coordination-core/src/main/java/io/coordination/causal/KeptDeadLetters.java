@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.ProcessId;
+import io.coordination.channel.Body;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptDeadLetters {
 
-    private static final Duration CONFIRM_TIMEOUT = Duration.ofDays(365);
+    private static final PublishOptions REDELIVERY =
+            PublishOptions.defaults().withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofDays(365));
 
     private final int capacity;
     private final Deque<DeadLetter> letters = new ArrayDeque<>();
@@ -108,13 +110,9 @@ public final class KeptDeadLetters {
         String request = self + "#" + lastRequestNumber.incrementAndGet();
         subscribersByRequest.put(request, letter.subscriber());
         try {
+            Body payload = Envelope.redelivery(request, letter.payload());
             CompletionStage<MessageId> handled = target.publish(
-                            letter.topic(),
-                            Envelope.redelivery(request, letter.payload()),
-                            PublishOptions.defaults()
-                                    .withGuarantee(Guarantee.HANDLED)
-                                    .withConfirmWithin(CONFIRM_TIMEOUT)
-                                    .withHeaders(letter.headers()))
+                            letter.topic(), payload, REDELIVERY.withHeaders(letter.headers()))
                     .whenComplete((id, failure) -> subscribersByRequest.remove(request));
             synchronized (letters) {
                 letters.remove(letter);

@@ -13,8 +13,6 @@ import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes and deserializes payloads. A {@link Body} is sent unchanged, so that this library's own messages do not
@@ -38,15 +36,10 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
             return sender.send(topic, body, options);
         }
         Headers headers = Headers.of(options.headers()).withoutOwn().withOptional(describe(topic, payload, body));
-        return messaging
-                .context()
-                .publish(
-                        topic,
-                        headers,
-                        all -> sender.send(
-                                topic,
-                                body,
-                                all.isEmpty() && options.headers().isEmpty() ? options : options.withHeaders(all)));
+        return messaging.context().publish(topic, headers, all -> {
+            boolean hasNoHeaders = all.isEmpty() && options.headers().isEmpty();
+            return sender.send(topic, body, hasNoHeaders ? options : options.withHeaders(all));
+        });
     }
 
     void check(String topic, Object payload) {
@@ -69,20 +62,13 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
                 headers.put(Messaging.NOTES_HEADER, verification.notes());
             }
 
-            String classes = ClassesHeader.write(
-                    PayloadShape.ofValue(payload),
-                    MAX_TYPE_BYTES
-                            - headers.values().stream().mapToInt(Utf8::length).sum());
+            int usedBytes = headers.values().stream().mapToInt(Utf8::length).sum();
+            String classes = ClassesHeader.write(PayloadShape.ofValue(payload), MAX_TYPE_BYTES - usedBytes);
             if (!classes.isEmpty()) {
                 headers.put(ClassesHeader.NAME, classes);
             }
             if (checks != null) {
-                requireReadable(
-                        topic,
-                        payload,
-                        headers,
-                        verification,
-                        type -> checks.findReadingProblem(written, type, verification.notes()));
+                requireReadable(topic, payload, written, headers, checks, verification);
             }
             return headers;
         } catch (IllegalArgumentException invalid) {
@@ -93,26 +79,26 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
     private void requireReadable(
             String topic,
             Object payload,
+            Body written,
             Map<String, String> headers,
-            Verification verification,
-            Function<Type, @Nullable String> tryReading) {
+            PayloadChecks checks,
+            Verification verification) {
         String subject = "A message to the topic \"" + topic + "\"";
         String problem = verification.loss();
         for (Type type : messaging.typesSelectedBy(topic, headers)) {
             boolean isChecked = type == payload.getClass() && verification.isReadable();
             // A listener may also declare another class of the same name, which need not fit
             if (problem == null && !isChecked && TypeNames.rawClass(type).isInstance(payload)) {
-                problem = tryReading.apply(type);
+                problem = checks.findReadingProblem(written, type, verification.notes());
             }
         }
         if (problem != null) {
             messaging.policy().report(subject, problem);
         } else if (!verification.isReadable() && !messaging.hasSubscriber(topic)) {
-            messaging
-                    .policy()
-                    .warnOnce(subject + " cannot be read back as "
-                            + payload.getClass().getName()
-                            + ". Its listeners must declare another class, or it becomes a dead letter.");
+            String warning =
+                    subject + " cannot be read back as " + payload.getClass().getName()
+                            + ". Its listeners must declare another class, or it becomes a dead letter.";
+            messaging.policy().warnOnce(warning);
         }
     }
 

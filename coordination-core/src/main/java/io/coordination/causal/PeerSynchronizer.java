@@ -220,10 +220,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             broadcast.leave();
             isStarted = false;
             queues.interruptAll();
-            publications
-                    .removeExpired(Alarm.NEVER)
-                    .forEach(
-                            publication -> fail(publication, "will not be confirmed: this instance is shutting down."));
+            for (Publication publication : publications.removeExpired(Alarm.NEVER)) {
+                fail(publication, "will not be confirmed: this instance is shutting down.");
+            }
         });
         stepper.close();
     }
@@ -236,7 +235,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             isDone = Futures.await(delivered, Collections.min(List.of(remaining, SHORT_SHUTDOWN_TIMEOUT)));
             remaining = remaining.minus(SHORT_SHUTDOWN_TIMEOUT);
         } while (!isDone
-                && remaining.compareTo(Duration.ZERO) > 0
+                && remaining.isPositive()
                 && stepper.take(now -> publications.isAwaitingDelivery(now - shutdownTimeout.toNanos())));
     }
 

@@ -18,7 +18,18 @@ sealed interface StopNotice {
     int STOPPED = 6;
     int HANDLED_BY_RUNNING = 7;
 
-    Body write();
+    default Body write() {
+        WireWriter writer = new WireWriter();
+        switch (this) {
+            case Stopped() -> writer.octet(STOPPED);
+            case HandledByRunning(long to, long number) -> {
+                writer.octet(HANDLED_BY_RUNNING);
+                writer.number(to, Long.MAX_VALUE);
+                writer.number(number, Long.MAX_VALUE);
+            }
+        }
+        return writer.body();
+    }
 
     static StopNotice read(Body body) throws MalformedMessageException {
         WireReader reader = new WireReader(body);
@@ -33,15 +44,7 @@ sealed interface StopNotice {
     }
 
     /** The sender is stopping. The next process with its node id needs the messages that it has not handled. */
-    record Stopped() implements StopNotice {
-
-        @Override
-        public Body write() {
-            WireWriter writer = new WireWriter();
-            writer.octet(STOPPED);
-            return writer.body();
-        }
-    }
+    record Stopped() implements StopNotice {}
 
     /**
      * Sent after a digest (a periodic progress report) whose minimum of handled messages cannot advance because a
@@ -51,15 +54,5 @@ sealed interface StopNotice {
      * @param number the number up to which the receiver's messages were handled by the sender and by the running
      *     processes whose progress it forwards
      */
-    record HandledByRunning(long to, long number) implements StopNotice {
-
-        @Override
-        public Body write() {
-            WireWriter writer = new WireWriter();
-            writer.octet(HANDLED_BY_RUNNING);
-            writer.number(to, Long.MAX_VALUE);
-            writer.number(number, Long.MAX_VALUE);
-            return writer.body();
-        }
-    }
+    record HandledByRunning(long to, long number) implements StopNotice {}
 }

@@ -186,7 +186,8 @@ final class SubscriberQueue {
         int firstUntried = batch.completedCount;
         if (batch.hasFailed) {
             Delivery failedDelivery = batchDeliveries.get(firstUntried++);
-            failedDelivery.onFailure(subscriber.options(), now);
+            failedDelivery.retryAt = now
+                    + subscriber.options().pauseAfter(++failedDelivery.failures).toNanos();
             failed.add(failedDelivery);
         }
         for (int i = batchDeliveries.size() - 1; i >= firstUntried; i--) {
@@ -260,20 +261,16 @@ final class SubscriberQueue {
 
     SubscriberProgress progress() {
         int attempt = 0;
-        int waitingInBatches = 0;
+        int waitingCount = waiting.size();
         for (Batch batch : running) {
-            attempt = Math.max(attempt, batch.deliveries.get(0).failures + 1);
-            waitingInBatches += batch.waitingCount();
+            attempt = Math.max(attempt, batch.deliveries.getFirst().failures + 1);
+            waitingCount += batch.waitingCount();
         }
         for (Delivery delivery : failed) {
             attempt = Math.max(attempt, delivery.failures);
         }
         return new SubscriberProgress(
-                subscriber.name(),
-                subscriber.topic(),
-                waiting.size() + waitingInBatches,
-                running.size() + failed.size(),
-                attempt);
+                subscriber.name(), subscriber.topic(), waitingCount, running.size() + failed.size(), attempt);
     }
 
     sealed interface QueueEntry {}
@@ -294,10 +291,6 @@ final class SubscriberQueue {
         Delivery(UnhandledMessage message, @Nullable ClockOrder orderToPrevious) {
             this.message = message;
             this.orderToPrevious = orderToPrevious;
-        }
-
-        void onFailure(SubscriberOptions options, long now) {
-            retryAt = now + options.pauseAfter(++failures).toNanos();
         }
     }
 

@@ -166,8 +166,12 @@ final class SubscriberQueues {
 
     /** Must be called outside a step. */
     void runOnWorker(Runnable task) {
+        executeOrRun(workers, task);
+    }
+
+    static void executeOrRun(Executor executor, Runnable task) {
         try {
-            workers.execute(task);
+            executor.execute(task);
         } catch (RuntimeException | Error rejected) {
             // No thread is available. Run the task on this thread, or callers would wait forever
             task.run();

@@ -72,8 +72,9 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer, Paus
                     builder.timeSource,
                     scheduler);
             MessageLog log = builder.log;
+            MessageCapacity logCapacity = new MessageCapacity(refusalFactory, maxUnhandledBytes);
             durablePublisher = new DurablePublisher(
-                    durableMessages, log, target::findReceivers, transactions, refusalFactory, maxUnhandledBytes);
+                    durableMessages, log, target::findReceivers, transactions, refusalFactory.observers(), logCapacity);
             abandonedMessages =
                     new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
             if (log != null) {

@@ -212,13 +212,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         Report report = received.report();
         boolean isSuspected = !report.owner().equals(self)
                 && members().stream().noneMatch(member -> report.owner().equals(member.linked()));
-        return new ConnectionStatus(
-                report.owner(),
-                report.name(),
-                report.state(),
-                report.version(),
-                Duration.ofNanos(now - received.receivedAt()),
-                isSuspected);
+        Duration age = Duration.ofNanos(now - received.receivedAt());
+        return new ConnectionStatus(report.owner(), report.name(), report.state(), report.version(), age, isSuspected);
     }
 
     @Override

@@ -93,10 +93,8 @@ final class DeadlockWire {
 
     /** Truncates the thread name, and replaces unpaired surrogates. */
     private static String sanitize(String thread) {
-        return new String(
-                thread.substring(0, Math.min(thread.length(), MAX_THREAD_NAME_LENGTH))
-                        .getBytes(UTF_8),
-                UTF_8);
+        String start = thread.substring(0, Math.min(thread.length(), MAX_THREAD_NAME_LENGTH));
+        return new String(start.getBytes(UTF_8), UTF_8);
     }
 
     private static void writeResource(WireWriter out, Resource resource) {

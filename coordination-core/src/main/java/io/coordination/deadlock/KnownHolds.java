@@ -1,5 +1,6 @@
 package io.coordination.deadlock;
 
+import io.coordination.ProcessId;
 import io.coordination.lock.Deadlock;
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
@@ -88,11 +89,9 @@ final class KnownHolds {
     }
 
     private static boolean isCrossInstance(Deadlock deadlock) {
+        ProcessId victim = deadlock.victim().caller().process();
         return deadlock.holds().stream()
-                .anyMatch(hold -> !hold.holder()
-                        .caller()
-                        .process()
-                        .equals(deadlock.victim().caller().process()));
+                .anyMatch(hold -> !hold.holder().caller().process().equals(victim));
     }
 
     private boolean isConfirmed(Deadlock deadlock) {

@@ -96,8 +96,7 @@ final class BacklogCrashes {
     private boolean isRunning(String process, TopicProgress progress) {
         String node = ProcessId.parse(process).nodeId();
         return !node.equals(invoker.context.self().nodeId())
-                && progress.findRunningInstances(invoker.name.name()).stream()
-                        .anyMatch(instance -> instance.node().equals(node));
+                && progress.findRunningNodes(invoker.name.name()).contains(node);
     }
 
     /** Removes the mark, if there is one. Does not throw. */

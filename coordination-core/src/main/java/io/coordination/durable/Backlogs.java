@@ -74,21 +74,14 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
                 waiting.messages(),
                 Duration.of(age, ChronoUnit.MICROS),
                 deadLetters,
-                progress.findRunningInstances(cursor.listener()).stream()
-                        .map(Cursor::node)
-                        .sorted()
-                        .toList(),
+                progress.findRunningNodes(cursor.listener()),
                 progress.findPause(cursor.listener()).orElse(null));
     }
 
     /** Returns the progress of the topic, or empty if the topic has no such listener. */
     private Optional<TopicProgress> findProgress(String topic, String listener) {
         return topics.queryProgress().stream()
-                .filter(candidate -> candidate.topic().equals(topic)
-                        && candidate
-                                .find(listener, "")
-                                .filter(Cursor::isListener)
-                                .isPresent())
+                .filter(candidate -> candidate.topic().equals(topic) && candidate.hasListener(listener))
                 .findFirst();
     }
 
@@ -219,12 +212,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
     @Override
     public @Nullable CompletionStage<MessageId> redeliver(DeadLetter letter) {
         // A listener that runs on each instance may have failed on several instances
-        Stream<StoredDeadLetter> stored =
-                find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
-                        .filter(candidate -> candidate.topic().equals(letter.topic()))
-                        .sorted(Comparator.comparing(
-                                candidate -> !candidate.node().equals(node)));
-        StoredDeadLetter chosen = stored.findFirst().orElse(null);
+        StoredDeadLetter chosen = find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
+                .filter(candidate -> candidate.topic().equals(letter.topic()))
+                .min(Comparator.comparing(candidate -> !candidate.node().equals(node)))
+                .orElse(null);
         if (chosen == null && !topics.isLogListener(letter.topic(), letter.subscriber())) {
             return null;
         }

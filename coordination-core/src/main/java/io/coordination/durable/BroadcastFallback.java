@@ -32,16 +32,10 @@ final class BroadcastFallback<T> implements MessageHandler<T>, Inbox {
     static <T> void subscribe(Subscriber<T> subscriber, CrossInstanceSynchronizer broadcast, LocalTopics topics) {
         BroadcastFallback<T> fallback = new BroadcastFallback<>(subscriber, topics);
         SubscriberOptions options = subscriber.options();
-        fallback.subscription.complete(topics.waivers.subscribe(
-                broadcast,
-                new Subscriber<>(
-                        subscriber.name(),
-                        subscriber.topic(),
-                        subscriber.type(),
-                        fallback,
-                        options.inbox() == null ? options : options.withInbox(fallback),
-                        null,
-                        null)));
+        SubscriberOptions fallbackOptions = options.inbox() == null ? options : options.withInbox(fallback);
+        Subscriber<T> substitute = new Subscriber<>(
+                subscriber.name(), subscriber.topic(), subscriber.type(), fallback, fallbackOptions, null, null);
+        fallback.subscription.complete(topics.waivers.subscribe(broadcast, substitute));
     }
 
     private boolean isNeeded() {

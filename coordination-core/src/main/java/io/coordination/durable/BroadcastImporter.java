@@ -59,10 +59,8 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
         if (isInLog || envelope.request() != null || !topics.hasTables()) {
             return;
         }
-        if (topics.context
-                .store()
-                .log()
-                .accept(message.topic(), sender, id, envelope.payload(), Headers.of(message.headers()))) {
+        TopicLog log = topics.context.store().log();
+        if (log.accept(message.topic(), sender, id, envelope.payload(), Headers.of(message.headers()))) {
             topics.onCommit(message.topic());
         } else {
             if (logWritingSenders.size() == MAX_LOG_WRITING_SENDERS) {

@@ -45,8 +45,7 @@ final class Confirmations {
         this.onAwaited = onAwaited;
         this.context = context;
         this.executor = executor;
-        this.task = new SerialTask(
-                "The confirmation of durable messages", this::check, executor, context.time(), context.scheduler());
+        this.task = context.createTask("The confirmation of durable messages", this::check, executor);
     }
 
     /**
@@ -55,12 +54,10 @@ final class Confirmations {
      */
     CompletableFuture<MessageId> whenHandled(String topic, String key, MessageId id, Duration timeout) {
         Waiter waiter = new Waiter(topic, key, id, new CompletableFuture<>());
-        Scheduled timeoutTask = context.scheduler()
-                .at(
-                        context.time().nanos() + timeout.toNanos(),
-                        () -> executor.execute(() -> fail(
-                                waiter,
-                                "is stored, but was not handled in time." + " Its listeners will still receive it.")));
+        Runnable expire =
+                () -> fail(waiter, "is stored, but was not handled in time. Its listeners will still receive it.");
+        Scheduled timeoutTask =
+                context.scheduler().at(context.time().nanos() + timeout.toNanos(), () -> executor.execute(expire));
         waiters.add(waiter);
         Object unused = waiter.stage().whenComplete((confirmed, failure) -> {
             waiters.remove(waiter);

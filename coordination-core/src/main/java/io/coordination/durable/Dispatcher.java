@@ -144,15 +144,12 @@ final class Dispatcher {
             waiting.add(claimedKey);
             return;
         }
-        release(
-                switch (outcome) {
-                    case DONE, LOST -> Release.of(claimedKey.key);
-                    case FAILED ->
-                        new Release(claimedKey.key, position, call.attempt(), options.pauseAfter(call.attempt()));
-                    case UNAVAILABLE ->
-                        new Release(claimedKey.key, position, claimedKey.attempts, Duration.ofSeconds(1));
-                },
-                now);
+        Release release = switch (outcome) {
+            case DONE, LOST -> Release.of(claimedKey.key);
+            case FAILED -> new Release(claimedKey.key, position, call.attempt(), options.pauseAfter(call.attempt()));
+            case UNAVAILABLE -> new Release(claimedKey.key, position, claimedKey.attempts, Duration.ofSeconds(1));
+        };
+        release(release, now);
         advanceWindow(now);
         finishedInWindow++;
     }
@@ -193,15 +190,9 @@ final class Dispatcher {
                 .toList();
         int keysToClaim = keysToClaim();
         boolean isAlone = isolation == Isolation.GRANTED;
+        int messagesToRead = keysToClaim == 0 || isAlone ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim));
         pollInFlight = new Poll(
-                owner,
-                List.copyOf(releases),
-                heldKeys,
-                keysToRenew,
-                keysToClaim,
-                keysToClaim == 0 || isAlone ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim)),
-                crashLimit,
-                isAlone);
+                owner, List.copyOf(releases), heldKeys, keysToRenew, keysToClaim, messagesToRead, crashLimit, isAlone);
         isolation = isAlone ? Isolation.IN_USE : isolation;
         polledAt = now;
         releases.clear();
@@ -301,12 +292,9 @@ final class Dispatcher {
 
     /** Returns the time at which {@link #nextCall} or {@link #nextPoll} next has work to do if no event occurs. */
     long nextDueAt() {
-        return Math.min(
-                nextPollAt(),
-                waiting.stream()
-                        .mapToLong(claimedKey -> claimedKey.startDeadline)
-                        .min()
-                        .orElse(Alarm.NEVER));
+        return waiting.stream()
+                .mapToLong(claimedKey -> claimedKey.startDeadline)
+                .reduce(nextPollAt(), Math::min);
     }
 
     int waiting() {

@@ -7,6 +7,7 @@ import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.runtime.Observers;
+import io.coordination.runtime.SerialTask;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -68,5 +69,9 @@ public record DurableContext(
                 retention,
                 Duration.ofMinutes(15),
                 Messaging.lenient());
+    }
+
+    SerialTask createTask(String name, Runnable task, Executor executor) {
+        return new SerialTask(name, task, executor, time, scheduler);
     }
 }

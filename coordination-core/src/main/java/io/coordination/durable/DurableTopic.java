@@ -74,14 +74,9 @@ final class DurableTopic {
         this.types = new RegisteredTypes(name, context);
         recentProgress = new RecentProgress(name, context);
         scanner = new TopicScanner(name, context, executor);
-        sequenceTask = new SerialTask(
-                "The topic \"" + name + "\"", this::assignPositions, executor, context.time(), context.scheduler());
-        deleteTask = new SerialTask(
-                "The cleanup of the topic \"" + name + "\"",
-                this::deleteHandledMessages,
-                cleanupExecutor,
-                context.time(),
-                context.scheduler());
+        sequenceTask = context.createTask("The topic \"" + name + "\"", this::assignPositions, executor);
+        deleteTask = context.createTask(
+                "The cleanup of the topic \"" + name + "\"", this::deleteHandledMessages, cleanupExecutor);
     }
 
     /** Signals that committed messages are waiting for their positions. Does not block. */
@@ -120,11 +115,10 @@ final class DurableTopic {
     }
 
     void wakeExcept(@Nullable LogListener polling) {
-        scanner.request(
-                listeners.stream()
-                        .filter(listener -> !listener.equals(polling) && !listener.tryReadAlone())
-                        .toList(),
-                List.of());
+        List<LogListener> readers = listeners.stream()
+                .filter(listener -> !listener.equals(polling) && !listener.tryReadAlone())
+                .toList();
+        scanner.request(readers, List.of());
     }
 
     private void deleteHandledMessages() {
@@ -153,10 +147,9 @@ final class DurableTopic {
                 })
                 .put();
         TopicProgress progress = Objects.requireNonNull(before.get());
+        Cursor head = progress.cursor(Kind.HEAD);
         for (int i = 0; i < currentListeners.size(); i++) {
-            currentListeners
-                    .get(i)
-                    .onRegistered(storedCursors.get(2 * i + 1), storedCursors.get(2 * i), progress.cursor(Kind.HEAD));
+            currentListeners.get(i).onRegistered(storedCursors.get(2 * i + 1), storedCursors.get(2 * i), head);
         }
         checkListeners(progress.with(storedCursors, progress.cursors()));
         isRegistered = true;
@@ -218,19 +211,11 @@ final class DurableTopic {
             return snapshot.first() <= snapshot.start() ? snapshot.start() : 0;
         }
         // An outage since the snapshot must not evict the instances
-        long start = store
-                .cursors()
-                .change(
-                        name,
-                        progress -> Retention.cleanUp(
-                                progress,
-                                Math.max(instanceTimeout, instanceTimeout + progress.now() - snapshot.now()),
-                                expiredUpTo))
-                .put()
-                .stream()
-                .mapToLong(Cursor::position)
-                .max()
-                .orElse(0);
+        Changes changes = store.cursors().change(name, progress -> {
+            long timeout = Math.max(instanceTimeout, instanceTimeout + progress.now() - snapshot.now());
+            return Retention.cleanUp(progress, timeout, expiredUpTo);
+        });
+        long start = changes.put().stream().mapToLong(Cursor::position).max().orElse(0);
         if (hasMessagesWithoutListener
                 && start > 0
                 && deletionWarning.every(Duration.ofDays(1), context.time().nanos())) {

@@ -86,12 +86,8 @@ final class InstanceListener<T> implements LogListener {
         this.invoker = invoker;
         this.context = invoker.context;
         this.crashes = new BacklogCrashes(invoker);
-        this.task = new SerialTask(
-                "The listener \"" + invoker.name.name() + "\"",
-                this::handleAll,
-                context.handlerExecutor(),
-                context.time(),
-                context.scheduler());
+        this.task = context.createTask(
+                "The listener \"" + invoker.name.name() + "\"", this::handleAll, context.handlerExecutor());
     }
 
     @Override
@@ -111,10 +107,8 @@ final class InstanceListener<T> implements LogListener {
             done = new Gap(savedPosition, savedPosition, null);
             checkedPosition = 0;
             isLogReplaced = false;
-            startPoint = new StartPoint(
-                    sender,
-                    listenerCursor.position(),
-                    BacklogCrashes.lastMarkedPosition(instanceCursor.position(), headCursor.position()));
+            long markUpTo = BacklogCrashes.lastMarkedPosition(instanceCursor.position(), headCursor.position());
+            startPoint = new StartPoint(sender, listenerCursor.position(), markUpTo);
         } else if (!known.sender().equals(sender)) {
             isLogReplaced = true;
         }
@@ -362,7 +356,7 @@ final class InstanceListener<T> implements LogListener {
     public SubscriberProgress progress() {
         int attempt = failedAttempts + (isHandling ? 1 : 0);
         int running = attempt > 0 ? 1 : 0;
-        int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - done.to() - running));
+        int waiting = Math.clamp(head - done.to() - running, 0, Integer.MAX_VALUE);
         return new SubscriberProgress(invoker.name.name(), invoker.name.topic(), waiting, running, attempt);
     }
 

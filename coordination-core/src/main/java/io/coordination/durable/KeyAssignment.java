@@ -47,6 +47,7 @@ final class KeyAssignment {
 
     private final Map<String, KeyRow> changedRows = new LinkedHashMap<>();
     private final Set<String> deletedKeys = new LinkedHashSet<>();
+    private final List<Claim> claims = new ArrayList<>();
 
     private KeyAssignment(Poll poll, Snapshot snapshot) {
         this.poll = poll;
@@ -88,8 +89,7 @@ final class KeyAssignment {
         List<KeyRow> claimed = poll.isAlone() ? suspects : List.of();
         StoredKeys stored =
                 transaction.read(List.of(), claimed.stream().map(KeyRow::key).toList(), 1);
-        List<Claim> claims = new ArrayList<>();
-        claimed.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
+        claimed.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of())));
         transaction.write(0, Map.of(), List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
         return new Poll.Result(claims, Duration.ZERO, false, !poll.isAlone());
     }
@@ -117,24 +117,20 @@ final class KeyAssignment {
         StoredKeys stored = transaction.read(
                 areAllRowsKnown ? List.of() : List.copyOf(messagesByKey.keySet()),
                 dueRows.stream().map(KeyRow::key).toList(),
-                Math.max(1, Math.min(MAX_MESSAGES_PER_KEY, MAX_MESSAGES_PER_POLL / Math.max(1, dueRows.size()))));
-        List<Claim> claims = new ArrayList<>();
-        dueRows.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
+                Math.clamp(MAX_MESSAGES_PER_POLL / Math.max(1, dueRows.size()), 1, MAX_MESSAGES_PER_KEY));
+        dueRows.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of())));
         // If a key already has a row, its new messages queue behind the earlier ones
         messagesByKey
                 .keySet()
                 .removeIf(key ->
                         rows.containsKey(key) || (stored.existing().contains(key) && !deletedKeys.contains(key)));
-        addKeys(messagesByKey, claims);
+        addKeys(messagesByKey);
 
         transaction.write(cursor, deliveries, List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
         boolean isPageFull = !isBlocked && !page.isEmpty() && page.size() == poll.pageSize();
         boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.pageSize() == 0;
-        return new Poll.Result(
-                claims,
-                hasMore ? Duration.ZERO : timeUntilNextPoll(),
-                isPageFull && claims.size() < poll.maxKeys(),
-                false);
+        boolean needsLargerPage = isPageFull && claims.size() < poll.maxKeys();
+        return new Poll.Result(claims, hasMore ? Duration.ZERO : timeUntilNextPoll(), needsLargerPage, false);
     }
 
     private void release(Release release) {
@@ -146,14 +142,8 @@ final class KeyAssignment {
             // A message that has failed with an exception does not crash its instance
             KeyRow previous = row.forFirstMessage();
             int crashes = release.attempts() > previous.attempts() ? 0 : previous.crashes();
-            put(new KeyRow(
-                    row.key(),
-                    "",
-                    now + toMicros(release.backoff()),
-                    release.position(),
-                    release.attempts(),
-                    row.first(),
-                    crashes));
+            long dueAt = now + toMicros(release.backoff());
+            put(new KeyRow(row.key(), "", dueAt, release.position(), release.attempts(), row.first(), crashes));
         } else {
             put(row.with("", now));
         }
@@ -196,28 +186,24 @@ final class KeyAssignment {
                 .toList();
     }
 
-    private void addKeys(Map<String, List<LogEntry>> messagesByKey, List<Claim> claims) {
+    private void addKeys(Map<String, List<LogEntry>> messagesByKey) {
         // Earlier keys get earlier times, so that they are claimed first
         long dueAt = now - messagesByKey.size();
         for (Map.Entry<String, List<LogEntry>> keyMessages : messagesByKey.entrySet()) {
+            List<LogEntry> messages = keyMessages.getValue();
             KeyRow row = new KeyRow(
-                    keyMessages.getKey(),
-                    "",
-                    ++dueAt,
-                    0,
-                    0,
-                    keyMessages.getValue().get(0).position());
+                    keyMessages.getKey(), "", ++dueAt, 0, 0, messages.getFirst().position());
             deletedKeys.remove(row.key());
             put(row);
             if (claims.size() < poll.maxKeys() && !poll.heldKeys().contains(row.key())) {
-                claim(row, keyMessages.getValue(), claims);
+                claim(row, messages);
             }
         }
     }
 
-    private void claim(KeyRow row, List<LogEntry> messages, List<Claim> claims) {
+    private void claim(KeyRow row, List<LogEntry> messages) {
         put(row.with(poll.owner(), now + LEASE_MICROS));
-        boolean hasFailed = !messages.isEmpty() && messages.get(0).position() == row.failedPosition();
+        boolean hasFailed = !messages.isEmpty() && messages.getFirst().position() == row.failedPosition();
         claims.add(new Claim(row.key(), messages, hasFailed ? row.attempts() : 0, hasFailed ? row.crashes() : 0));
     }
 

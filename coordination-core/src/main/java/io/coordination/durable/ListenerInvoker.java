@@ -145,14 +145,8 @@ final class ListenerInvoker<T> {
     @SuppressWarnings("unchecked") // The codec returns the type that the subscriber declared
     private ReceivedMessage<T> toMessage(
             LogEntry entry, Object payload, VectorClock clock, int attempt, @Nullable ClockOrder orderToPrevious) {
-        return new ReceivedMessage<>(
-                name.topic(),
-                (T) payload,
-                entry.id(),
-                clock,
-                attempt,
-                orderToPrevious,
-                entry.headers().withoutOwn());
+        Headers headers = entry.headers().withoutOwn();
+        return new ReceivedMessage<>(name.topic(), (T) payload, entry.id(), clock, attempt, orderToPrevious, headers);
     }
 
     /**
@@ -184,14 +178,9 @@ final class ListenerInvoker<T> {
     }
 
     /** Makes an attempt, including its transaction, in the context of the message. */
-    boolean callInContext(ReceivedMessage<T> message, Callable<Boolean> attempt) throws Exception {
-        return context.messaging()
-                .context()
-                .handle(
-                        new WorkContext.Attempt(name.name(), message.id(), message.attempt()),
-                        name.topic(),
-                        Headers.of(message.headers()),
-                        attempt);
+    boolean callInContext(ReceivedMessage<T> message, Callable<Boolean> call) throws Exception {
+        WorkContext.Attempt attempt = new WorkContext.Attempt(name.name(), message.id(), message.attempt());
+        return context.messaging().context().handle(attempt, name.topic(), Headers.of(message.headers()), call);
     }
 
     /** Returns a call for a store to run in its transaction. The listener may be paused while the store begins that. */

@@ -23,11 +23,9 @@ record ListenerPauses(LocalTopics topics) {
             topics.context.store().cursors().change(snapshot.topic(), progress -> {
                 isRunning.compareAndSet(
                         false, !progress.findRunningInstances(listener).isEmpty());
-                return progress.findPauseCursor(listener).isPresent()
-                        ? Changes.NONE
-                        : new Changes(
-                                List.of(new Cursor(Kind.PAUSE, progress.topic(), listener, user, 0, progress.now())),
-                                List.of());
+                Cursor pause = new Cursor(Kind.PAUSE, progress.topic(), listener, user, 0, progress.now());
+                boolean isPaused = progress.findPauseCursor(listener).isPresent();
+                return isPaused ? Changes.NONE : new Changes(List.of(pause), List.of());
             });
         }
         return isRunning.get();
@@ -35,21 +33,16 @@ record ListenerPauses(LocalTopics topics) {
 
     void resume(String listener) {
         for (TopicProgress snapshot : findTopics(listener)) {
-            topics.context
-                    .store()
-                    .cursors()
-                    .change(
-                            snapshot.topic(),
-                            progress -> new Changes(
-                                    List.of(),
-                                    progress.findPauseCursor(listener).stream().toList()));
+            topics.context.store().cursors().change(snapshot.topic(), progress -> {
+                List<Cursor> pause = progress.findPauseCursor(listener).stream().toList();
+                return new Changes(List.of(), pause);
+            });
         }
     }
 
     private List<TopicProgress> findTopics(String listener) {
         List<TopicProgress> found = topics.queryProgress().stream()
-                .filter(progress ->
-                        progress.find(listener, "").filter(Cursor::isListener).isPresent())
+                .filter(progress -> progress.hasListener(listener))
                 .toList();
         if (found.isEmpty()) {
             throw new IllegalArgumentException("No durable topic has a listener \"" + LogText.of(listener)

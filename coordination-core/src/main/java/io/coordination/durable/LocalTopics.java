@@ -73,8 +73,7 @@ final class LocalTopics {
             onAwaited(topic);
             links.send(LogLinks.AWAITED, topic);
         });
-        this.heartbeatTask = new SerialTask(
-                "The heartbeat of durable topics", this::heartbeat, executor, context.time(), context.scheduler());
+        this.heartbeatTask = context.createTask("The heartbeat of durable topics", this::heartbeat, executor);
         this.healthySince = context.time().nanos();
         this.lastHeartbeatAt = healthySince;
         topics.forEach(topic -> topicsByName.put(topic, create(topic)));
@@ -156,9 +155,11 @@ final class LocalTopics {
     }
 
     boolean isLogListener(String topic, String listener) {
-        return isKnownToHaveTables()
-                && allListeners()
-                        .anyMatch(candidate -> candidate.invoker().name.equals(new ListenerName(topic, listener)));
+        return isKnownToHaveTables() && hasListener(new ListenerName(topic, listener));
+    }
+
+    boolean hasListener(ListenerName name) {
+        return allListeners().map(LogListener::name).anyMatch(name::equals);
     }
 
     /** Like {@link #queryProgress}, after this instance's listeners have passed their unwanted messages. */
@@ -225,12 +226,11 @@ final class LocalTopics {
         heartbeatTask.requestAfter(HEARTBEAT_INTERVAL);
         Map<String, TopicProgress> progressByTopic = new HashMap<>();
         long requestedAt = context.time().nanos();
-        context.store()
-                .cursors()
-                .queryProgress(
-                        context.self().nodeId(),
-                        allListeners().map(listener -> listener.invoker().name).toList())
-                .forEach(topicProgress -> progressByTopic.put(topicProgress.topic(), topicProgress));
+        List<ListenerName> listeners = allListeners().map(LogListener::name).toList();
+        String node = context.self().nodeId();
+        for (TopicProgress progress : context.store().cursors().queryProgress(node, listeners)) {
+            progressByTopic.put(progress.topic(), progress);
+        }
         progressByTopic.forEach(
                 (name, progress) -> find(name).ifPresent(topic -> onProgress(topic, progress, requestedAt)));
         long evictionTimeoutMicros = evictionTimeoutMicros();

@@ -28,6 +28,10 @@ public record LogEntry(
         this("", position, id, payload, redelivery, Headers.NONE);
     }
 
+    LogEntry withHeaders(Headers value) {
+        return new LogEntry(key, position, id, payload, redelivery, value);
+    }
+
     /**
      * Marks an entry as the redelivery of a dead letter to the listener that failed to handle it.
      *

@@ -10,19 +10,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Notifies other instances of new messages in the log. A lost wake-up only delays them until their next poll. */
-final class LogLinks {
+record LogLinks(@Nullable Channel channel) {
 
     /** A topic has new messages. The presence of a receiver shows that an instance reads the log. */
     static final Destination WAKE_UPS = new Destination("durable-topics");
 
     /** A publisher waits until the listeners of a topic have handled or passed its message. */
     static final Destination AWAITED = new Destination("durable-awaited");
-
-    private final @Nullable Channel channel;
-
-    LogLinks(@Nullable Channel channel) {
-        this.channel = channel;
-    }
 
     /** Registers a receiver of topic names. Must be called before the links open. */
     void receive(Destination destination, Consumer<String> receiver) {

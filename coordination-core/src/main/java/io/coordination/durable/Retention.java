@@ -33,25 +33,16 @@ final class Retention {
         for (Registration registration : listeners) {
             String name = registration.listener();
             long position = progress.find(name, "").map(Cursor::position).orElse(newListenerPosition);
-            Cursor listener = new Cursor(
-                    registration.isOncePerApplication() ? Kind.ONCE : Kind.EACH,
-                    progress.topic(),
-                    name,
-                    "",
-                    position,
-                    progress.now());
+            Kind listenerKind = registration.isOncePerApplication() ? Kind.ONCE : Kind.EACH;
+            Kind instanceKind = registration.isOncePerApplication() ? Kind.WORKER : Kind.READER;
+            Cursor listener = new Cursor(listenerKind, progress.topic(), name, "", position, progress.now());
             long instancePosition = progress.find(name, node)
                     .filter(instance -> instance.kind() == Kind.READER)
                     .map(Cursor::position)
                     .orElse(progress.handledPosition(listener));
             cursorsToStore.add(listener);
-            cursorsToStore.add(new Cursor(
-                    registration.isOncePerApplication() ? Kind.WORKER : Kind.READER,
-                    progress.topic(),
-                    name,
-                    node,
-                    instancePosition,
-                    progress.now()));
+            cursorsToStore.add(
+                    new Cursor(instanceKind, progress.topic(), name, node, instancePosition, progress.now()));
         }
         if (!listeners.isEmpty()) {
             cursorsToStore.add(new Cursor(Kind.PAUSABLE, progress.topic(), "", node, 0, progress.now()));
@@ -65,15 +56,11 @@ final class Retention {
      * @param listenersToKeep the listeners whose cursors are kept, as if the instance had been killed
      */
     static Changes leave(TopicProgress progress, String node, Set<String> listenersToKeep) {
+        long timedOutAt = progress.now() - TopicProgress.HEARTBEAT_TIMEOUT_MICROS;
         Map<Boolean, List<Cursor>> nodeCursors = progress.cursors().stream()
                 .filter(cursor -> cursor.hasHeartbeat() && cursor.node().equals(node))
                 .map(cursor -> new Cursor(
-                        cursor.kind(),
-                        cursor.topic(),
-                        cursor.listener(),
-                        node,
-                        cursor.position(),
-                        progress.now() - TopicProgress.HEARTBEAT_TIMEOUT_MICROS))
+                        cursor.kind(), cursor.topic(), cursor.listener(), node, cursor.position(), timedOutAt))
                 .collect(Collectors.partitioningBy(cursor -> listenersToKeep.contains(cursor.listener())));
         return new Changes(nodeCursors.getOrDefault(true, List.of()), nodeCursors.getOrDefault(false, List.of()));
     }
@@ -97,11 +84,8 @@ final class Retention {
                 handledUpTo = Math.min(handledUpTo, cursor.position());
             }
         }
-        return new Changes(
-                handledUpTo > progress.start()
-                        ? List.of(progress.cursor(Kind.START).withPosition(handledUpTo))
-                        : List.of(),
-                evicted);
+        Cursor newStart = progress.cursor(Kind.START).withPosition(handledUpTo);
+        return new Changes(handledUpTo > progress.start() ? List.of(newStart) : List.of(), evicted);
     }
 
     /** Removes a listener. If it was the last one, its backlog is not kept for a future listener. */
@@ -118,10 +102,7 @@ final class Retention {
     }
 
     static void requireStopped(TopicProgress progress, String listener) {
-        List<String> nodes = progress.findRunningInstances(listener).stream()
-                .map(Cursor::node)
-                .sorted()
-                .toList();
+        List<String> nodes = progress.findRunningNodes(listener);
         if (!nodes.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
                     + "\" cannot be retired, because it is running on " + LogText.of(nodes.toString())

@@ -169,7 +169,7 @@ final class SharedListener<T> implements LogListener {
             Call next = call;
             submit(
                     context.handlerExecutor(),
-                    () -> run(next),
+                    () -> stepper.act(executeCall(next)),
                     rejectedAt -> dispatcher.onCallEnded(next, Outcome.UNAVAILABLE, rejectedAt));
         }
         if (isAlone && !dispatcher.isRunningAlone()) {
@@ -296,10 +296,6 @@ final class SharedListener<T> implements LogListener {
                 .with(entry.id().sender().toString(), entry.id().number());
     }
 
-    private void run(Call call) {
-        stepper.act(executeCall(call));
-    }
-
     /** Returns the step that reports the outcome to the dispatcher. */
     private LongConsumer executeCall(Call call) {
         try {
@@ -349,10 +345,8 @@ final class SharedListener<T> implements LogListener {
      * Deletes a delivery that another version of the listener has created for a type that this one does not declare.
      */
     private Outcome skip(LogEntry entry) throws Exception {
-        return deliveries.handle(
-                        invoker.name, entry, invoker.subscriber.options().timeout(), () -> {})
-                ? Outcome.DONE
-                : Outcome.LOST;
+        Duration timeout = invoker.subscriber.options().timeout();
+        return deliveries.handle(invoker.name, entry, timeout, () -> {}) ? Outcome.DONE : Outcome.LOST;
     }
 
     /**
@@ -392,15 +386,7 @@ final class SharedListener<T> implements LogListener {
     private LogEntry withKey(LogEntry entry, ReceivedMessage<T> message) {
         try {
             String key = handler.key(message);
-            return key == null
-                    ? entry
-                    : new LogEntry(
-                            entry.key(),
-                            entry.position(),
-                            entry.id(),
-                            entry.payload(),
-                            entry.redelivery(),
-                            MessageKeys.addTo(entry.headers(), key));
+            return key == null ? entry : entry.withHeaders(MessageKeys.addTo(entry.headers(), key));
         } catch (RuntimeException failure) {
             log.debug("The dead letter of {} is stored without its key.", entry.id(), failure);
             return entry;
@@ -416,12 +402,9 @@ final class SharedListener<T> implements LogListener {
 
     @Override
     public SubscriberProgress progress() {
+        ListenerName name = invoker.name;
         return stepper.take(now -> new SubscriberProgress(
-                invoker.name.name(),
-                invoker.name.topic(),
-                dispatcher.waiting(),
-                dispatcher.running(),
-                dispatcher.highestAttempt()));
+                name.name(), name.topic(), dispatcher.waiting(), dispatcher.running(), dispatcher.highestAttempt()));
     }
 
     @Override

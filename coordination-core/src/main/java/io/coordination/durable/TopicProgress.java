@@ -108,12 +108,19 @@ public record TopicProgress(
     List<Cursor> findRunningInstances(String listener) {
         return cursors.stream()
                 .filter(cursor -> cursor.isInstance() && cursor.listener().equals(listener))
-                .filter(this::isRunning)
+                .filter(cursor -> now - cursor.seenAt() < HEARTBEAT_TIMEOUT_MICROS)
                 .toList();
     }
 
-    private boolean isRunning(Cursor instance) {
-        return now - instance.seenAt() < HEARTBEAT_TIMEOUT_MICROS;
+    boolean hasListener(String listener) {
+        return find(listener, "").filter(Cursor::isListener).isPresent();
+    }
+
+    List<String> findRunningNodes(String listener) {
+        return findRunningInstances(listener).stream()
+                .map(Cursor::node)
+                .sorted()
+                .toList();
     }
 
     Optional<Cursor> findPauseCursor(String listener) {

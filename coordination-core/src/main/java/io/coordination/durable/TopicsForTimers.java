@@ -50,10 +50,7 @@ record TopicsForTimers(LocalTopics topics, LoggedOutbox outbox) implements Timer
     /** A listener on this instance also counts if its heartbeat is late, such as after a breakpoint. */
     private boolean isRunning(String listener, TopicProgress progress) {
         return !progress.findRunningInstances(listener).isEmpty()
-                || topics.allListeners()
-                        .map(local -> local.invoker().name)
-                        .anyMatch(name -> name.topic().equals(progress.topic())
-                                && name.name().equals(listener));
+                || topics.hasListener(new ListenerName(progress.topic(), listener));
     }
 
     @Override

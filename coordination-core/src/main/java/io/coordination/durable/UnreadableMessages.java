@@ -63,15 +63,11 @@ final class UnreadableMessages {
         synchronized (triesByPosition) {
             forgetHandled(now);
             Tries previous = triesByPosition.remove(position);
-            Tries tries = previous == null
-                    ? new Tries(now, now, Math.max(head, position))
-                    : new Tries(
-                            previous.firstAt(),
-                            now,
-                            now - previous.firstAt() < HEAD_DELAY_NANOS ? Math.max(head, position) : previous.head());
-            long waited = now - tries.firstAt();
+            long firstAt = previous == null ? now : previous.firstAt();
+            long waited = now - firstAt;
+            long knownHead = previous == null || waited < HEAD_DELAY_NANOS ? Math.max(head, position) : previous.head();
             if (waited >= timeoutNanos) {
-                timedOutUpTo = Math.max(timedOutUpTo, tries.head());
+                timedOutUpTo = Math.max(timedOutUpTo, knownHead);
             }
             if (position <= timedOutUpTo) {
                 return null;
@@ -79,8 +75,8 @@ final class UnreadableMessages {
             if (triesByPosition.size() == MAX_MESSAGES) {
                 return new Wait(MAX_PAUSE, false);
             }
-            triesByPosition.put(position, tries);
-            long pause = Math.max(MIN_PAUSE.toNanos(), Math.min(MAX_PAUSE.toNanos(), waited / 2));
+            triesByPosition.put(position, new Tries(firstAt, now, knownHead));
+            long pause = Math.clamp(waited / 2, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos());
             return new Wait(Duration.ofNanos(pause), previous == null);
         }
     }

@@ -155,12 +155,9 @@ final class ElectionWire {
                 if (process == null) {
                     throw malformed("a candidate has no process id");
                 }
-                candidates.add(new Candidate(
-                        process,
-                        requireValidPriority(signed()),
-                        number(MAX_NUMBER),
-                        Instant.ofEpochMilli(signed()),
-                        readLoad()));
+                int priority = requireValidPriority(signed());
+                long knowledge = number(MAX_NUMBER);
+                candidates.add(new Candidate(process, priority, knowledge, Instant.ofEpochMilli(signed()), readLoad()));
             }
             return candidates;
         }

@@ -1,6 +1,7 @@
 package io.coordination.election;
 
 import io.coordination.ProcessId;
+import io.coordination.causal.VectorClock;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
@@ -164,10 +165,9 @@ final class GroupMember implements ElectionEffects {
             releaseLease();
         } else {
             term = newTerm;
-            listeners
-                    .registrations()
-                    .forEach(registration -> stepper.afterwards(
-                            () -> registration.enqueue(listener -> listener.elected(newTerm), () -> {})));
+            for (LeadershipListeners.Registration registration : listeners.registrations) {
+                stepper.afterwards(() -> registration.enqueue(listener -> listener.elected(newTerm), () -> {}));
+            }
         }
     }
 
@@ -185,7 +185,7 @@ final class GroupMember implements ElectionEffects {
         if (endingTerm != null && !endingTerm.isEnded) {
             endingTerm.isEnded = true;
             endingTerm.runningWork.forEach(work -> stepper.afterwards(work.stopAction));
-            List<LeadershipListeners.Registration> registrations = List.copyOf(listeners.registrations());
+            List<LeadershipListeners.Registration> registrations = List.copyOf(listeners.registrations);
             endingTerm.pendingListeners.addAll(registrations);
             for (LeadershipListeners.Registration registration : registrations) {
                 Runnable onReturn = () -> stepper.act(now -> endingTerm.pendingListeners.remove(registration));
@@ -221,9 +221,8 @@ final class GroupMember implements ElectionEffects {
 
     @Override
     public void acquireLock() {
-        lock = new RequestedLease(stepper);
+        lock = new RequestedLease(stepper, participant.locks());
         lock.acquire(
-                participant.locks(),
                 Resource.of("election", group),
                 createLockOptions(
                         LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
@@ -244,9 +243,8 @@ final class GroupMember implements ElectionEffects {
     /** The probe is a lock that nothing else needs. It does not matter whether it is granted or busy. */
     @Override
     public void probeStore() {
-        RequestedLease probe = new RequestedLease(stepper);
+        RequestedLease probe = new RequestedLease(stepper, participant.locks());
         probe.acquire(
-                participant.locks(),
                 Resource.of("election", group + " probe"),
                 createLockOptions(LOCK_LEASE, Duration.ZERO),
                 (acquired, now) -> {
@@ -260,16 +258,10 @@ final class GroupMember implements ElectionEffects {
     @Override
     public void acquireLease(Duration waitAtMost) {
         releaseLease();
-        lease = new RequestedLease(stepper);
-        lease.acquire(
-                participant.locks(),
-                leaderResource(),
-                createLockOptions(settings.lease(), waitAtMost)
-                        .withFenced(
-                                participant.locks().optionsFor(leaderResource()).fenced()),
-                this::onLeaseAcquired,
-                this::onLeaseLost,
-                this::onLeaseLost);
+        lease = new RequestedLease(stepper, participant.locks());
+        boolean isFenced = participant.locks().optionsFor(leaderResource()).fenced();
+        LockOptions options = createLockOptions(settings.lease(), waitAtMost).withFenced(isFenced);
+        lease.acquire(leaderResource(), options, this::onLeaseAcquired, this::onLeaseLost, this::onLeaseLost);
     }
 
     private Resource leaderResource() {
@@ -308,12 +300,9 @@ final class GroupMember implements ElectionEffects {
 
     @Override
     public CallResponse createResponse(long number, @Nullable Integer priority) {
-        return new CallResponse(
-                number,
-                priority,
-                participant.clock().get(),
-                startedAt,
-                participant.load().getAsInt());
+        VectorClock clock = participant.clock().get();
+        int load = participant.load().getAsInt();
+        return new CallResponse(number, priority, clock, startedAt, load);
     }
 
     @Override

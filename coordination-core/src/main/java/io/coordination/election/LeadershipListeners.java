@@ -20,7 +20,7 @@ final class LeadershipListeners implements ElectionObserver {
     private static final int MAX_PENDING_EVENTS = 10_000;
 
     private final Executor executor;
-    private final List<Registration> registrations = new CopyOnWriteArrayList<>();
+    final List<Registration> registrations = new CopyOnWriteArrayList<>();
 
     LeadershipListeners(Executor executor) {
         this.executor = executor;
@@ -35,10 +35,6 @@ final class LeadershipListeners implements ElectionObserver {
     @Override
     public void leader(String group, @Nullable Leader leader) {
         registrations.forEach(registration -> registration.enqueue(target -> target.changed(group, leader), () -> {}));
-    }
-
-    List<Registration> registrations() {
-        return registrations;
     }
 
     /** Runs user code on the listener executor, or on the calling thread if the executor rejects it. */

@@ -184,7 +184,7 @@ final class LeaseCoordinator implements InstanceCoordinator, LeaderCalls {
         return stepper.take(now -> {
             LeadershipListeners.Registration registration = listeners.add(listener);
             groups.values().forEach(member -> member.notifyCurrentState(registration, now));
-            return () -> listeners.registrations().remove(registration);
+            return () -> listeners.registrations.remove(registration);
         });
     }
 

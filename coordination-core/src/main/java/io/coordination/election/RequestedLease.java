@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
 final class RequestedLease {
 
     private final Stepper stepper;
+    private final DistributedLockManager locks;
 
     /** Accessed only in effects, which run sequentially. */
     private @Nullable CompletableFuture<Lease> request;
 
     private boolean isAbandoned;
 
-    RequestedLease(Stepper stepper) {
+    RequestedLease(Stepper stepper, DistributedLockManager locks) {
         this.stepper = stepper;
+        this.locks = locks;
     }
 
     /**
@@ -35,7 +37,6 @@ final class RequestedLease {
      * @param onLost called if the lease cannot be acquired for another reason, or is lost
      */
     void acquire(
-            DistributedLockManager locks,
             Resource resource,
             LockOptions options,
             ObjLongConsumer<Lease> onAcquired,

@@ -59,13 +59,9 @@ public final class Messaging {
         typesByTopic.compute(topic, (key, previous) -> {
             List<DeclaredType> declared = new ArrayList<>(previous == null ? List.of() : previous);
             change.accept(declared);
-            namesByTopic.compute(
-                    topic,
-                    (same, names) -> declared.isEmpty()
-                            ? null
-                            : declared.stream()
-                                    .flatMap(type -> type.names.stream())
-                                    .collect(Collectors.toSet()));
+            Set<String> names =
+                    declared.stream().flatMap(type -> type.names.stream()).collect(Collectors.toSet());
+            namesByTopic.compute(topic, (same, former) -> declared.isEmpty() ? null : names);
             return declared.isEmpty() ? null : declared;
         });
     }

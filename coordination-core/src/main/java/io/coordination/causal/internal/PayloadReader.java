@@ -28,6 +28,7 @@ public final class PayloadReader {
     private final Subscriber<?> subscriber;
     private final PayloadCodec codec;
     private final Messaging messaging;
+    private final TypePolicy policy;
     private final DeclaredType declaredType;
     private final List<String> declaredNames;
     private final List<String> supertypeNames;
@@ -45,15 +46,15 @@ public final class PayloadReader {
         this.subscriber = subscriber;
         this.codec = codec;
         this.messaging = messaging;
+        this.policy = messaging.policy();
         this.declaredType = new DeclaredType(subscriber.type());
         this.declaredNames = TypeNames.declaredBy(subscriber.type());
         this.supertypeNames = TypeNames.withSupertypes(subscriber.type());
         this.topicTypes = topicTypes;
-        this.hasOtherTypeOfSameName = codec.otherTypesFilter(
-                subscriber.type(),
-                topicTypes.stream()
-                        .filter(other -> !Collections.disjoint(TypeNames.declaredBy(other), declaredNames))
-                        .toList());
+        List<Type> namesakes = topicTypes.stream()
+                .filter(other -> !Collections.disjoint(TypeNames.declaredBy(other), declaredNames))
+                .toList();
+        this.hasOtherTypeOfSameName = codec.otherTypesFilter(subscriber.type(), namesakes);
     }
 
     /** Whether the headers name another type than the subscriber's, which may be that of another version. */
@@ -93,14 +94,13 @@ public final class PayloadReader {
         PayloadChecks.Reading reading = isSameKind ? check(payload, headers) : checkWithoutWaiting(payload, headers);
         String change = reading.change();
         if (change != null) {
-            messaging.policy().report(subject(), change);
+            policy.report(subject(), change);
         }
         return reading.value();
     }
 
     /** Decides about a namesake, or a generic type with other contents. */
     private boolean skips(DeclaredType.Mismatch mismatch, Headers headers, Registered registered) {
-        TypePolicy policy = messaging.policy();
         String problem = subject() + " declares " + subscriber.type().getTypeName() + ", but a message has "
                 + mismatch.found() + " in the place of " + mismatch.declared().getSimpleName() + ". ";
         if (!policy.isStrict()) {
@@ -113,13 +113,9 @@ public final class PayloadReader {
             List<String> supertypes = TypeNames.withSupertypes(mismatch.declared()).stream()
                     .map(DeclaredType.ARGUMENT::concat)
                     .toList();
-            skipUnlessRenamed(
-                    names,
-                    wasDeclared(names, supertypes, registered),
-                    hasListener(names, registered)
-                            || !messaging
-                                    .typesSelectedBy(subscriber.topic(), headers)
-                                    .isEmpty());
+            boolean hasListener = hasListener(names, registered)
+                    || !messaging.typesSelectedBy(subscriber.topic(), headers).isEmpty();
+            skipUnlessRenamed(names, wasDeclared(names, supertypes, registered), hasListener);
         } else if (messaging.typesSelectedBy(subscriber.topic(), headers).isEmpty()) {
             policy.warnOnce(
                     problem
@@ -132,7 +128,7 @@ public final class PayloadReader {
         List<String> names = TypeNames.in(headers);
         boolean wasDeclared = wasDeclared(names, supertypeNames, registered);
         boolean hasListener = headers.containsKey(Messaging.DECLARED_HEADER) || hasListener(names, registered);
-        if (messaging.policy().isStrict()) {
+        if (policy.isStrict()) {
             skipUnlessRenamed(names, wasDeclared, hasListener);
             return null;
         }
@@ -165,10 +161,8 @@ public final class PayloadReader {
                     null);
         }
         if (!hasListener) {
-            messaging
-                    .policy()
-                    .warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type " + name
-                            + ", so its messages are skipped. " + advice);
+            policy.warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type " + name
+                    + ", so its messages are skipped. " + advice);
         }
     }
 
@@ -179,13 +173,11 @@ public final class PayloadReader {
             return null;
         }
         String name = TypeNames.in(headers).get(0);
-        messaging
-                .policy()
-                .warnOnce(subject() + " declares the type " + declaredNames.get(0)
-                        + ", but also gets the messages of the type " + name
-                        + ". If that is intended, annotate its class with"
-                        + " @MessageType(formerNames = \"" + name + "\"). Otherwise set coordination.strict-types=true."
-                        + (reading.change() == null ? "" : " " + reading.change()));
+        policy.warnOnce(subject() + " declares the type " + declaredNames.get(0)
+                + ", but also gets the messages of the type " + name
+                + ". If that is intended, annotate its class with"
+                + " @MessageType(formerNames = \"" + name + "\"). Otherwise set coordination.strict-types=true."
+                + (reading.change() == null ? "" : " " + reading.change()));
         return reading.value();
     }
 

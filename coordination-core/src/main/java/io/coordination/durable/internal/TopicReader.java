@@ -11,15 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the messages and dead letters of all durable topics page by page. Thread-safe. Each method blocks. */
-public final class TopicReader {
-
-    private final Supplier<List<TopicProgress>> progress;
-    private final DurableStore store;
-
-    public TopicReader(Supplier<List<TopicProgress>> progress, DurableStore store) {
-        this.progress = progress;
-        this.store = store;
-    }
+public record TopicReader(Supplier<List<TopicProgress>> progress, DurableStore store) {
 
     /** Returns an empty list if the tables are missing. The other methods must not be called then. */
     public List<TopicProgress> topics() {

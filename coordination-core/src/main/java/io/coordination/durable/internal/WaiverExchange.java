@@ -140,11 +140,8 @@ public final class WaiverExchange {
 
     private void send(ProcessId to) {
         if (channel != null && channel.hasReceiver(to.nodeId(), DESTINATION)) {
-            channel.send(
-                    to.nodeId(),
-                    Lane.DATA,
-                    DESTINATION,
-                    stepper.take(now -> waivers.noticeFor(to, now)).write());
+            WaiverNotice notice = stepper.take(now -> waivers.noticeFor(to, now));
+            channel.send(to.nodeId(), Lane.DATA, DESTINATION, notice.write());
         }
     }
 }

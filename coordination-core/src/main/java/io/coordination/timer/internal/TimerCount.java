@@ -48,8 +48,8 @@ public final class TimerCount {
             log.debug("The pending timers could not be counted", failure);
         } finally {
             long end = time.nanos();
-            nextCountAt.set(end
-                    + Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, PAUSE_TO_QUERY_TIME_RATIO * (end - start))));
+            nextCountAt.set(
+                    end + Math.clamp(PAUSE_TO_QUERY_TIME_RATIO * (end - start), MIN_PAUSE_NANOS, MAX_PAUSE_NANOS));
         }
     }
 }
