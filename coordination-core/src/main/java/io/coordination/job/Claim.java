@@ -36,12 +36,7 @@ record Claim(
     }
 
     JobRun toJobRun(Instant until, JobRun.Outcome outcome, @Nullable String failure) {
-        return new JobRun(
-                tick,
-                instance,
-                startedAt,
-                Duration.between(startedAt, ClockReading.later(startedAt, until)),
-                outcome,
-                failure);
+        Duration duration = Duration.between(startedAt, ClockReading.later(startedAt, until));
+        return new JobRun(tick, instance, startedAt, duration, outcome, failure);
     }
 }

@@ -67,12 +67,9 @@ record JobPauses(JobWorker worker) {
             Row row = rows.get(name);
             JobState state = JobFormat.parseState(name, row);
             Recording recording = worker.withLock(now -> transition.apply(state, now));
-            Change change = worker.withLock(now -> JobView.createChange(
-                    name,
-                    row == null ? 0 : row.version(),
-                    recording.state(),
-                    JobFormat.format(recording.history()),
-                    now));
+            long version = row == null ? 0 : row.version();
+            Change change = worker.withLock(now ->
+                    JobView.createChange(name, version, recording.state(), JobFormat.format(recording.history()), now));
             if (recording.state().equals(state)
                     || !worker.store().replace(List.of(change)).isEmpty()) {
                 List<Runnable> callbacks = new ArrayList<>();

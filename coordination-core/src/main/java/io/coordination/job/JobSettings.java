@@ -70,11 +70,6 @@ public record JobSettings(
         return new JobSettings(lease, retriesAfterCrash, catchUp, waitsForLock, firesWithoutStore, value);
     }
 
-    /** Whether a cron tick stays due after its time. */
-    boolean runsLate() {
-        return catchUp > 0 || runsMissedTick;
-    }
-
     private static void requireAtMost(String name, int value, int maximum) {
         if (value < 0 || value > maximum) {
             throw new IllegalArgumentException(name + " must be from 0 to " + maximum + ", but was " + value + ".");

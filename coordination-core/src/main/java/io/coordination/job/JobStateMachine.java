@@ -302,13 +302,11 @@ final class JobStateMachine {
                 ? localRun.recordEndIn(view.state())
                 : view.state();
         Claim runningClaim = knownState.running();
-        view.assumeState(
-                runningClaim == null
-                        ? knownState
-                        : knownState.withRunEnded(
-                                runningClaim,
-                                runningClaim.toJobRun(runningClaim.startedAt(), Outcome.SKIPPED, null),
-                                settings));
+        if (runningClaim != null) {
+            JobRun skipped = runningClaim.toJobRun(runningClaim.startedAt(), Outcome.SKIPPED, null);
+            knownState = knownState.withRunEnded(runningClaim, skipped, settings);
+        }
+        view.assumeState(knownState);
         long retryAt = nextStepAt;
         Effect dispatch = dispatchIfDue(view.state(), now);
         nextStepAt = Math.min(nextStepAt, retryAt);

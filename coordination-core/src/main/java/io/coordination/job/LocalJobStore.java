@@ -59,16 +59,14 @@ public final class LocalJobStore implements JobStore {
     }
 
     @Override
-    public Set<String> replace(List<Change> changes) {
+    public synchronized Set<String> replace(List<Change> changes) {
         Set<String> written = new HashSet<>();
-        synchronized (rows) {
-            for (Change change : changes) {
-                Row stored = rows.get(change.job());
-                if ((stored == null ? 0 : stored.version()) == change.expected()) {
-                    histories.put(change.job(), change.prependTo(histories.getOrDefault(change.job(), "")));
-                    rows.put(change.job(), change.next());
-                    written.add(change.job());
-                }
+        for (Change change : changes) {
+            Row stored = rows.get(change.job());
+            if ((stored == null ? 0 : stored.version()) == change.expected()) {
+                histories.put(change.job(), change.prependTo(histories.getOrDefault(change.job(), "")));
+                rows.put(change.job(), change.next());
+                written.add(change.job());
             }
         }
         return written;
@@ -80,21 +78,17 @@ public final class LocalJobStore implements JobStore {
     }
 
     @Override
-    public void deleteOlderThan(long version) {
-        synchronized (rows) {
-            rows.values().removeIf(row -> row.version() < version);
-            histories.keySet().retainAll(rows.keySet());
-        }
+    public synchronized void deleteOlderThan(long version) {
+        rows.values().removeIf(row -> row.version() < version);
+        histories.keySet().retainAll(rows.keySet());
     }
 
-    private <T> Map<String, T> select(Map<String, T> source, List<String> jobs) {
+    private synchronized <T> Map<String, T> select(Map<String, T> source, List<String> jobs) {
         Map<String, T> found = new HashMap<>();
-        synchronized (rows) {
-            for (String job : jobs) {
-                T value = source.get(job);
-                if (value != null) {
-                    found.put(job, value);
-                }
+        for (String job : jobs) {
+            T value = source.get(job);
+            if (value != null) {
+                found.put(job, value);
             }
         }
         return found;

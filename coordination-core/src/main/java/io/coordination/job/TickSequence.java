@@ -9,15 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the ticks (execution times) of a schedule after a given time. */
-final class TickSequence {
-
-    private final Function<Instant, @Nullable Instant> nextTickFunction;
-    private final Instant after;
-
-    private TickSequence(Function<Instant, @Nullable Instant> nextTickFunction, Instant after) {
-        this.nextTickFunction = nextTickFunction;
-        this.after = after;
-    }
+record TickSequence(Function<Instant, @Nullable Instant> nextTickFunction, Instant after) {
 
     static TickSequence of(Schedule.Cron cron, Instant after) {
         return new TickSequence(cron.next(), after);

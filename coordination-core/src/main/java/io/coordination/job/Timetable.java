@@ -54,6 +54,8 @@ final class Timetable {
     private final Set<String> storedCursorIds = new HashSet<>();
 
     private int catchUp;
+
+    /** Whether a cron tick stays due after its time. */
     private boolean runsLate;
 
     /** Ticks up to this time were missed by this instance. */
@@ -61,7 +63,7 @@ final class Timetable {
 
     void configure(JobSettings settings) {
         catchUp = settings.catchUp();
-        runsLate = settings.runsLate();
+        runsLate = catchUp > 0 || settings.runsMissedTick();
     }
 
     static String checksum(String text) {
@@ -228,16 +230,13 @@ final class Timetable {
         Claim running = state.running();
         Instant graceUntil =
                 running == null ? state.heldUntil() : running.startedAt().plus(running.maximumHold());
+        Instant lastRun = running == null ? state.lastSuccess() : running.tick().time();
         Instant limit = now.time().minus(OVERDUE_THRESHOLD);
         return !state.isPaused()
                 && graceUntil.isBefore(limit)
                 && entries.stream()
-                        .anyMatch(entry -> ticks(entry, state, now)
-                                .firstAfter(
-                                        running == null
-                                                ? state.lastSuccess()
-                                                : running.tick().time())
-                                .isBefore(limit));
+                        .anyMatch(entry ->
+                                ticks(entry, state, now).firstAfter(lastRun).isBefore(limit));
     }
 
     /** Returns the state in which no tick up to now is due or can be caught up. */

@@ -62,9 +62,9 @@ record ArgumentsByName(String operation, List<Parameter> parameters, TypePolicy 
         if (unknown.isEmpty() || missing.isEmpty()) {
             return positions;
         }
-        String storedName = names.get(unknown.get(0));
+        String storedName = names.get(unknown.getFirst());
         String problem = "The stored argument " + storedName + " has no parameter, and the parameter "
-                + parameters.get(missing.get(0)).name() + " has no stored argument. If it was renamed, annotate the"
+                + parameters.get(missing.getFirst()).name() + " has no stored argument. If it was renamed, annotate the"
                 + " parameter with @JsonAlias(\"" + storedName + "\"). Otherwise start a version that has it.";
         boolean haveDistinctTypes =
                 missing.stream().map(i -> parameters.get(i).type()).distinct().count() == missing.size();

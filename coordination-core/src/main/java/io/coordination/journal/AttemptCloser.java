@@ -34,7 +34,6 @@ final class AttemptCloser {
 
     private final JournalContext context;
     private final Owner owner;
-    private final LateStepRecorder lateSteps;
     private final Runnable recoveryTrigger;
     private final BlockingQueue<SuccessfulAttempt> successfulAttempts =
             new LinkedBlockingQueue<>(MAX_PENDING_SUCCESSES);
@@ -45,7 +44,6 @@ final class AttemptCloser {
     AttemptCloser(JournalContext context, Owner owner, Runnable recoveryTrigger) {
         this.context = context;
         this.owner = owner;
-        this.lateSteps = new LateStepRecorder(context, owner);
         this.recoveryTrigger = recoveryTrigger;
         this.writeTask = context.createTask("Cleaning up durable operations", this::closeSuccessfulAttempts);
         this.retryTask = context.createTask("Closing a durable operation", this::retry);
@@ -116,7 +114,7 @@ final class AttemptCloser {
     }
 
     private void repeatRollbacks(RunningAttempt attempt, List<Attempt.LateStep> steps) {
-        if (lateSteps.tryRecord(attempt, steps)) {
+        if (new LateStepRecorder(context, owner).tryRecord(attempt, steps)) {
             recoveryTrigger.run();
         } else {
             pendingRetries.add(() -> repeatRollbacks(attempt, steps));
@@ -145,11 +143,10 @@ final class AttemptCloser {
         List<SuccessfulAttempt> batch = new ArrayList<>();
         while (successfulAttempts.drainTo(batch, BATCH_SIZE) > 0) {
             try {
-                context.journal()
-                        .get()
-                        .write(batch.stream()
-                                .flatMap(success -> success.changes().stream())
-                                .toList());
+                List<Change> changes = batch.stream()
+                        .flatMap(success -> success.changes().stream())
+                        .toList();
+                context.journal().get().write(changes);
             } finally {
                 batch.forEach(success -> owner.deactivate(success.attempt()));
             }

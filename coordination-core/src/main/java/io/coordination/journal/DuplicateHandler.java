@@ -8,7 +8,7 @@ import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 record DuplicateHandler(
         InterceptedCall call,
-        DurableDefinition definition,
         Fingerprint fingerprint,
         CallArguments arguments,
         RunningAttempt attempt,
@@ -29,6 +28,7 @@ record DuplicateHandler(
 
     /** Commits the intent. Returns null if the body may run, or the stored result of an earlier call. */
     OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
+        DurableDefinition definition = arguments.definition();
         while (true) {
             String formerStepId = intent.hasId() ? definition.findStepByFormerName(intent.operationId()) : null;
             String earlierStepId = formerStepId == null ? attempt.begin(intent) : formerStepId;
@@ -47,32 +47,32 @@ record DuplicateHandler(
      * released the id.
      */
     private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId) throws InterruptedException {
+        String earlierAttemptId = Intent.attemptIdOf(earlierStepId);
         for (int waits = 0; ; waits++) {
             if (call.context().isCancelled()) {
                 throw new CancellationException("The operation " + LogText.of(call.id())
                         + " was cancelled while it waited for an earlier call.");
             }
-            StoredAttempt earlierAttempt = components.context().readAttempt(Intent.attemptIdOf(earlierStepId));
-            StoredAttempt.DuplicateOutcome outcome = earlierAttempt.duplicateOutcome(earlierStepId, fingerprint);
-            if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
+            StoredAttempt earlierAttempt = components.context().readAttempt(earlierAttemptId);
+            StoredStep earlier = earlierAttempt.step(earlierStepId);
+            if (earlier == null || !earlier.intent().hasId()) {
                 return null;
             }
-            StoredStep earlier = Objects.requireNonNull(earlierAttempt.step(earlierStepId));
+            boolean hasSameArguments = StoredValues.hasSameArguments(earlier, fingerprint);
             requireSameCaller(earlier);
-            if (outcome == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
+            if (!hasSameArguments) {
                 throw refuse("with other arguments. Pass the same arguments, or use a different id.");
             }
-            if (outcome == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(earlierStepId)) {
+            if (earlierAttempt.hasResult(earlier) || attempt.hasSucceeded(earlierStepId)) {
                 return readStoredResult(earlier.end());
             }
             AttemptInTransaction waiting =
-                    components.owner().attemptsInTransactions.get(Intent.attemptIdOf(earlierStepId));
+                    components.owner().attemptsInTransactions.get(earlierAttemptId);
             if (waiting != null && waiting.transaction().isOpenOnCallingThread()) {
                 return readResultInTransaction(waiting, earlier);
             }
             if (!tryRecover(earlierAttempt)) {
-                if (call.options().whenDuplicate() != WhenDuplicate.JOIN
-                        || Intent.attemptIdOf(earlierStepId).equals(attempt.id)) {
+                if (call.options().whenDuplicate() != WhenDuplicate.JOIN || earlierAttemptId.equals(attempt.id)) {
                     throw call.createDuplicateException(
                             "The operation " + call.id() + " was refused: a call with this id is still in progress."
                                     + " Retry later, or set whenDuplicate to JOIN.");
@@ -104,12 +104,11 @@ record DuplicateHandler(
     private boolean tryRecover(StoredAttempt earlierAttempt) throws InterruptedException {
         if (!earlierAttempt.isOpen()) {
             // A paused owner inserted this step after the takeover, and its body never ran
-            components
-                    .journal()
-                    .write(earlierAttempt.steps().stream()
-                            .filter(step -> step.progress().state() == Progress.State.NESTED)
-                            .map(step -> new Change(step.intent(), Change.Kind.DELETE))
-                            .toList());
+            List<Change> deletions = earlierAttempt.steps().stream()
+                    .filter(step -> step.progress().state() == Progress.State.NESTED)
+                    .map(step -> new Change(step.intent(), Change.Kind.DELETE))
+                    .toList();
+            components.journal().write(deletions);
             return true;
         }
         boolean isClosed = !earlierAttempt.isBackingOff()
@@ -136,20 +135,20 @@ record DuplicateHandler(
     }
 
     private OperationInterceptor.Result readStoredResult(@Nullable End end) {
+        DurableDefinition definition = arguments.definition();
         try {
             Object value = definition.readResult(end == null ? "" : end.result());
             components.owner().storedResultCount.increment();
             return new OperationInterceptor.Result(value, null);
         } catch (RuntimeException ex) {
+            String advice = ex instanceof IncompatibleValueException
+                    ? ex.getMessage()
+                    : "Keep that type readable for as long as results are retained.";
             throw new DurableOperationException(
                     DurableOperationException.Reason.UNREADABLE_RESULT,
                     "The operation " + call.id() + " has already succeeded and does not run again."
                             + " Its stored result must be readable as "
-                            + definition.resultType().getTypeName()
-                            + ". "
-                            + (ex instanceof IncompatibleValueException
-                                    ? ex.getMessage()
-                                    : "Keep that type readable for as long as results are retained."),
+                            + definition.resultType().getTypeName() + ". " + advice,
                     ex);
         }
     }

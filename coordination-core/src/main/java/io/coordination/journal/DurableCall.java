@@ -100,8 +100,7 @@ final class DurableCall implements JournaledInterceptor {
                     ? NO_FINGERPRINT
                     : arguments.fingerprint().get();
             intent = newIntent();
-            storedResult =
-                    new DuplicateHandler(call, definition, fingerprint, arguments, attempt(), components).begin(intent);
+            storedResult = new DuplicateHandler(call, fingerprint, arguments, attempt(), components).begin(intent);
         } catch (OperationRejectedException | CancellationException | LeaseLostException rejection) {
             throw rejection;
         } catch (RuntimeException failure) {
@@ -339,7 +338,7 @@ final class DurableCall implements JournaledInterceptor {
                 intent(),
                 (running, problem) ->
                         owner.reportHangingRollback(attempt().rootId(), owner.runningProgress(), problem));
-        try {
+        try (watchdog) {
             attempt().locks.runWithLocks(() -> {
                 try (ContextPropagator.Scope scope = arguments.caller().enter()) {
                     rollback.undo(context);
@@ -349,8 +348,6 @@ final class DurableCall implements JournaledInterceptor {
         } catch (Exception | Error failure) {
             attempt().problem = RollbackRunner.describeFailure(definition.name(), failure);
             throw failure;
-        } finally {
-            watchdog.close();
         }
     }
 

@@ -10,7 +10,6 @@ import io.coordination.work.internal.Verification;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -133,12 +132,9 @@ record DurableDefinition(
     private StoredValues write(String part, List<? extends @Nullable Object> values, List<Parameter> declared) {
         ValueCodec codec = context.codec().get();
         int maxSize = context.settings().maximumSize();
-        StoredValues stored = runCodec(
-                        part,
-                        () -> Optional.ofNullable(
-                                codec.writeAtMost(values, Parameter.typesOf(declared), MAX_ESCAPED_BYTES * maxSize)))
-                .map(json -> new StoredValues(json, Headers.NONE))
-                .orElse(null);
+        int maxLength = MAX_ESCAPED_BYTES * maxSize;
+        String json = runCodec(part, () -> codec.writeAtMost(values, Parameter.typesOf(declared), maxLength));
+        StoredValues stored = json == null ? null : new StoredValues(json, Headers.NONE);
         if (stored == null || stored.size() > maxSize) {
             throw notStorable(
                     part,
@@ -160,14 +156,14 @@ record DurableDefinition(
         }
     }
 
-    private <T> T runCodec(String part, Supplier<T> call) {
+    private <T extends @Nullable Object> T runCodec(String part, Supplier<T> call) {
         return refuseFailure(
                 part,
                 "must be readable from JSON as the declared types. Use records or plain values, such as ids. ",
                 call);
     }
 
-    private <T> T refuseFailure(String part, String requirement, Supplier<T> call) {
+    private <T extends @Nullable Object> T refuseFailure(String part, String requirement, Supplier<T> call) {
         try {
             return call.get();
         } catch (RuntimeException failure) {

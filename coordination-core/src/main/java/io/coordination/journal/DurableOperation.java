@@ -98,13 +98,10 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
 
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
-            return other instanceof InterceptorFactory factory
-                    && arguments.mayGetResultOf(factory.arguments.user())
-                    && !arguments
-                            .caller()
-                            .hasOtherTenantThan(factory.arguments.caller().tenant())
-                    && factory.arguments
-                            .fingerprint()
+            return other instanceof InterceptorFactory(CallArguments earlier, var _)
+                    && arguments.mayGetResultOf(earlier.user())
+                    && !arguments.caller().hasOtherTenantThan(earlier.caller().tenant())
+                    && earlier.fingerprint()
                             .get()
                             .exact()
                             .equals(arguments.fingerprint().get().exact());

@@ -45,34 +45,27 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
 
     @Override
     public CompletableFuture<?> check(List<Lease> leases) {
-        OperationContext caller =
-                components.context().executor().get().current().orElse(null);
-        String lockDescription = "The lock " + leases.get(0).resource();
+        JournalContext context = components.context();
+        OperationContext caller = context.executor().get().current().orElse(null);
+        String subject = "The lock " + leases.get(0).resource();
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        Scheduler.Scheduled timeout = components
-                .context()
-                .schedule(
-                        Recovery.CALLER_TIMEOUT,
-                        () -> refuse(
-                                result,
-                                Takeover.unfinishedError(
-                                        lockDescription, "of its last holder", "The rollback is still running.")));
-        components.context().workers().execute(() -> {
+        Runnable onTimeout = () -> refuse(
+                result, Takeover.unfinishedError(subject, "of its last holder", "The rollback is still running."));
+        Scheduler.Scheduled timeout = context.schedule(Recovery.CALLER_TIMEOUT, onTimeout);
+        context.workers().execute(() -> {
             try {
                 Takeover.UnfinishedAttempt unfinished = undoOpenAttempts(leases, caller);
                 if (unfinished == null) {
                     result.complete(true);
                 } else {
-                    refuse(
-                            result,
-                            Takeover.unfinishedError(lockDescription, unfinished.operationId(), unfinished.problem()));
+                    refuse(result, Takeover.unfinishedError(subject, unfinished.operationId(), unfinished.problem()));
                 }
             } catch (LeaseLostException | CancellationException ex) {
                 result.completeExceptionally(ex);
             } catch (Exception | Error failure) {
                 RuntimeException cause =
                         failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
-                refuse(result, DurableOperationException.unavailable(lockDescription + " was released", cause));
+                refuse(result, DurableOperationException.unavailable(subject + " was released", cause));
             } finally {
                 timeout.cancel();
             }

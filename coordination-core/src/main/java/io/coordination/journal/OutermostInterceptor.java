@@ -5,7 +5,6 @@ import io.coordination.operation.internal.CommittingCall;
 import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
-import io.coordination.runtime.internal.Mutex;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +24,6 @@ final class OutermostInterceptor implements JournaledInterceptor {
     private final Function<@Nullable Object, String> toJson;
     private final JournalComponents components;
     private final RunningAttempt attempt;
-    private final Mutex beginLock = new Mutex();
 
     /** The transaction begun by the body, if it contains the verdict. */
     private Journal.@Nullable Transaction ownTransaction;
@@ -53,26 +51,24 @@ final class OutermostInterceptor implements JournaledInterceptor {
     }
 
     /** Commits a root step without a rollback, unless the attempt already has a root step. */
-    void ensureRootStep() {
-        beginLock.run(() -> {
-            lookUpCommit();
-            if (!attempt.queryState(Attempt::hasBegun)) {
-                String id = attempt.rootId();
-                String key = Objects.requireNonNullElse(call.operation().key(), "");
-                attempt.begin(new Intent(
-                        id,
-                        id,
-                        call.operation().name(),
-                        call.id(),
-                        false,
-                        key,
-                        attempt.locks.collectLocks(call),
-                        "",
-                        "",
-                        false,
-                        Duration.ZERO));
-            }
-        });
+    synchronized void ensureRootStep() {
+        lookUpCommit();
+        if (!attempt.queryState(Attempt::hasBegun)) {
+            String id = attempt.rootId();
+            String key = Objects.requireNonNullElse(call.operation().key(), "");
+            attempt.begin(new Intent(
+                    id,
+                    id,
+                    call.operation().name(),
+                    call.id(),
+                    false,
+                    key,
+                    attempt.locks.collectLocks(call),
+                    "",
+                    "",
+                    false,
+                    Duration.ZERO));
+        }
     }
 
     /** Rejects a retry if the previous run of the body may have succeeded. */

@@ -89,15 +89,10 @@ final class Owner {
         try {
             context.journal().get().renew(id, context.settings().lease());
         } catch (RuntimeException failure) {
-            synchronized (lease) {
-                lease.onRenewalFailed();
-            }
+            lease.onRenewalFailed();
             throw failure;
         }
-        Moment now = context.time().now();
-        synchronized (lease) {
-            lease.onRenewed(sentAt, now);
-        }
+        lease.onRenewed(sentAt, context.time().now());
     }
 
     /**
@@ -113,16 +108,11 @@ final class Owner {
         }
         start();
         renewLease();
-        synchronized (lease) {
-            return lease.generation();
-        }
+        return lease.generation();
     }
 
     boolean isLeaseHeldSince(long leaseMarker) {
-        Moment now = context.time().now();
-        synchronized (lease) {
-            return lease.isHeldSince(leaseMarker, now);
-        }
+        return lease.isHeldSince(leaseMarker, context.time().now());
     }
 
     /** Whether this process may take over an attempt, provided that no other live process owns it. */
@@ -190,13 +180,11 @@ final class Owner {
     void release(String rootId, List<End> aborts, String problem) {
         Journal journal = context.journal().get();
         aborts.forEach(journal::end);
-        Progress runningProgress = runningProgress();
+        Progress running = runningProgress();
         Progress released = problem.isEmpty()
-                ? runningProgress.released("", Duration.ZERO)
-                : runningProgress
-                        .withTryCounted()
-                        .released(problem, context.settings().backoff(1));
-        journal.replace(rootId, runningProgress, released);
+                ? running.released("", Duration.ZERO)
+                : running.withTryCounted().released(problem, context.settings().backoff(1));
+        journal.replace(rootId, running, released);
     }
 
     /** Waits until this process is no longer working on an attempt. Returns false on timeout. */

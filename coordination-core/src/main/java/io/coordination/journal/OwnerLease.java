@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * This process's lease in the journal, measured by the local clock. A pure state machine. The lease only determines
  * when other instances examine an {@link Attempt} of this process; the outcome of the attempt is determined by its
- * {@link End} record in the journal.
+ * {@link End} record in the journal. Thread-safe.
  */
 final class OwnerLease {
 
@@ -25,7 +25,7 @@ final class OwnerLease {
         this.durationNanos = duration.toNanos();
     }
 
-    void onRenewed(Moment sentAt, Moment now) {
+    synchronized void onRenewed(Moment sentAt, Moment now) {
         if (!isHeld(now)) {
             generation++;
         }
@@ -37,17 +37,17 @@ final class OwnerLease {
         }
     }
 
-    void onRenewalFailed() {
+    synchronized void onRenewalFailed() {
         stableSince = null;
     }
 
     /** Whether the lease is still valid, with a margin of one tenth of its duration for clock drift. */
-    boolean isHeld(Moment now) {
+    synchronized boolean isHeld(Moment now) {
         return wasRenewedWithin(durationNanos - durationNanos / 10, now);
     }
 
     /** Returns a counter that is incremented whenever the lease is renewed after it expired. */
-    long generation() {
+    synchronized long generation() {
         return generation;
     }
 
@@ -55,7 +55,7 @@ final class OwnerLease {
      * Whether the lease has been held without interruption since the given generation began, so that no instance has
      * had a reason to consider this process dead.
      */
-    boolean isHeldSince(long expectedGeneration, Moment now) {
+    synchronized boolean isHeldSince(long expectedGeneration, Moment now) {
         return generation == expectedGeneration && isHeld(now);
     }
 
@@ -63,7 +63,7 @@ final class OwnerLease {
      * Whether this process may treat other owners with an expired lease as dead. A database outage expires all leases,
      * so other owners get half a lease duration to renew theirs.
      */
-    boolean maySuspectOthers(Moment now) {
+    synchronized boolean maySuspectOthers(Moment now) {
         return stableSince != null
                 && wasRenewedWithin(durationNanos / 2, now)
                 && now.nanos() - stableSince.nanos() >= durationNanos / 2;

@@ -151,7 +151,7 @@ record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry de
                 tries,
                 intent.locks().isEmpty()
                         ? heldLeases.values().stream().findFirst().orElse(null)
-                        : heldLeases.get(intent.locks().get(0)),
+                        : heldLeases.get(intent.locks().getFirst()),
                 intent.attemptId());
     }
 

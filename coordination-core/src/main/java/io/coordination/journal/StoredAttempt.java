@@ -1,6 +1,5 @@
 package io.coordination.journal;
 
-import io.coordination.journal.internal.Fingerprint;
 import io.coordination.lock.Resource;
 import io.coordination.work.internal.CallerContext;
 import java.util.ArrayList;
@@ -23,16 +22,6 @@ record StoredAttempt(List<StoredStep> steps) {
     static final int MAX_CRASHES = 5;
 
     private static final int MAX_DESCRIBED_STEPS = 20;
-
-    /** The outcome for a call whose operation id is held by an existing step. */
-    enum DuplicateOutcome {
-        /** The step has since released the operation id. */
-        FREE,
-        OTHER_ARGUMENTS,
-        RESULT,
-        /** The step is still running, or is waiting for its rollback. */
-        OPEN
-    }
 
     boolean isOpen() {
         return !steps.isEmpty() && root().intent().isRoot() && root().progress().state() != Progress.State.CLOSED;
@@ -125,23 +114,12 @@ record StoredAttempt(List<StoredStep> steps) {
                 .toList();
     }
 
-    DuplicateOutcome duplicateOutcome(String stepId, Fingerprint fingerprint) {
-        StoredStep step = step(stepId);
-        if (step == null || !step.intent().hasId()) {
-            return DuplicateOutcome.FREE;
-        }
-        if (!StoredValues.hasSameArguments(step, fingerprint)) {
-            return DuplicateOutcome.OTHER_ARGUMENTS;
-        }
-        return hasResult(step) ? DuplicateOutcome.RESULT : DuplicateOutcome.OPEN;
-    }
-
     boolean hasResult(String stepId, CallerContext caller) {
         StoredStep step = step(stepId);
         return step != null && hasResult(step) && !caller.hasOtherTenantThan(StoredValues.tenantOf(step));
     }
 
-    private boolean hasResult(StoredStep step) {
+    boolean hasResult(StoredStep step) {
         return step.intent().hasId() && (isKept(step) || step.progress().state() == Progress.State.CLOSED);
     }
 

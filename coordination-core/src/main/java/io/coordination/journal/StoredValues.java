@@ -99,10 +99,8 @@ record StoredValues(String json, Headers headers) {
     /** The arguments of a step are erased at its end, so its result has the fingerprint, the tenant and the user too. */
     private static StoredValues ofCall(StoredStep step) {
         End end = step.end();
-        return parse(
-                step.intent().arguments().isEmpty() && end != null
-                        ? end.result()
-                        : step.intent().arguments());
+        String arguments = step.intent().arguments();
+        return parse(arguments.isEmpty() && end != null ? end.result() : arguments);
     }
 
     /** Returns the size of the JSON in UTF-8. The journal escapes all but ASCII, which does not count. */

@@ -175,11 +175,10 @@ final class Takeover {
             if (attempt.steps().isEmpty()) {
                 // The owner had already deleted the attempt and its verdict, so the verdict inserted by this takeover
                 // must be deleted too
-                context.journal()
-                        .get()
-                        .write(initialSnapshot.steps().stream()
-                                .map(step -> new Change(step.intent(), Change.Kind.DELETE))
-                                .toList());
+                List<Change> deletions = initialSnapshot.steps().stream()
+                        .map(step -> new Change(step.intent(), Change.Kind.DELETE))
+                        .toList();
+                context.journal().get().write(deletions);
             }
             return CLOSED;
         } finally {

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,11 +108,7 @@ public final class PeerJobStore implements JobStore {
     }
 
     private <T> Map<String, T> read(List<String> jobs, Kind kind, Function<StoredJob, T> part) {
-        return await(jobs.stream()
-                        .distinct()
-                        .map(job -> new Proposal(job, kind, null))
-                        .toList())
-                .stream()
+        return await(jobs.stream().distinct().map(job -> new Proposal(job, kind, null))).stream()
                 .map(Result::job)
                 .filter(job -> job.row().version() != 0)
                 .collect(Collectors.toMap(StoredJob::name, part));
@@ -121,16 +118,14 @@ public final class PeerJobStore implements JobStore {
     public Set<String> replace(List<Change> changes) {
         changes.forEach(change -> requireAtMost(
                 JobWire.MAX_STATE_LENGTH, "state", change.job(), change.next().state()));
-        return await(changes.stream()
-                        .map(change -> new Proposal(change.job(), Kind.READ, change))
-                        .toList())
-                .stream()
+        return await(changes.stream().map(change -> new Proposal(change.job(), Kind.READ, change))).stream()
                 .filter(Result::isWritten)
                 .map(result -> result.job().name())
                 .collect(Collectors.toSet());
     }
 
-    private List<Result> await(List<Proposal> proposals) {
+    private List<Result> await(Stream<Proposal> requests) {
+        List<Proposal> proposals = requests.toList();
         proposals.forEach(proposal -> requireSendable(proposal.name));
         submit(proposals);
         try {

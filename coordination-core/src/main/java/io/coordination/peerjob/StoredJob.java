@@ -34,15 +34,10 @@ record StoredJob(String name, long promised, long accepted, Row row, String hist
     }
 
     StoredJob withChange(Change change, long ballot) {
-        return new StoredJob(
-                name,
-                ballot,
-                ballot,
-                change.next(),
-                change.prependTo(history),
-                Stream.concat(Stream.of(ballot), writes.stream())
-                        .limit(MAX_WRITES)
-                        .toList());
+        List<Long> latestWrites = Stream.concat(Stream.of(ballot), writes.stream())
+                .limit(MAX_WRITES)
+                .toList();
+        return new StoredJob(name, ballot, ballot, change.next(), change.prependTo(history), latestWrites);
     }
 
     /** Returns the later content, with the higher promise. */

@@ -48,15 +48,11 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
         if (eventBuilder instanceof CallerBoundaryAware boundaryAware) {
             boundaryAware.setCallerBoundary(getFullyQualifiedCallerName());
         }
-        eventBuilder
-                .setCause(failure == null ? null : SanitizedException.of(failure))
-                .log(
-                        pattern,
-                        arguments == null
-                                ? new Object[0]
-                                : Arrays.stream(arguments)
-                                        .map(SanitizingLogger::sanitize)
-                                        .toArray());
+        Throwable safeFailure = failure == null ? null : SanitizedException.of(failure);
+        Object[] safeArguments = arguments == null
+                ? new Object[0]
+                : Arrays.stream(arguments).map(SanitizingLogger::sanitize).toArray();
+        eventBuilder.setCause(safeFailure).log(pattern, safeArguments);
     }
 
     private static Object sanitize(Object argument) {

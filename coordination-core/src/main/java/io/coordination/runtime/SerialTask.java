@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class SerialTask {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+    private static final Scheduler.Scheduled NO_TIMER = () -> {};
 
     private final Runnable task;
     private final Executor executor;
@@ -31,7 +32,7 @@ public final class SerialTask {
     private boolean isRunning;
     private boolean isStopped;
     private long timerAt = Alarm.NEVER;
-    private Scheduler.@Nullable Scheduled timer;
+    private Scheduler.Scheduled timer = NO_TIMER;
 
     /**
      * Creates a task.
@@ -81,12 +82,10 @@ public final class SerialTask {
             }
             timerAt = dueAt;
             replaced = timer;
-            timer = null;
+            timer = NO_TIMER;
         }
         // A timer that is no longer needed would keep its thread alive
-        if (replaced != null) {
-            replaced.cancel();
-        }
+        replaced.cancel();
         Scheduler.Scheduled scheduled = scheduler.at(dueAt, () -> onTimer(dueAt));
         synchronized (this) {
             if (timerAt == dueAt) {
@@ -151,12 +150,10 @@ public final class SerialTask {
         Scheduler.Scheduled scheduled;
         synchronized (this) {
             scheduled = timer;
-            timer = null;
+            timer = NO_TIMER;
             timerAt = Alarm.NEVER;
         }
-        if (scheduled != null) {
-            scheduled.cancel();
-        }
+        scheduled.cancel();
     }
 
     /** Starts accepting requests again. */

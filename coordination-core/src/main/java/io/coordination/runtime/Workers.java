@@ -35,10 +35,8 @@ public final class Workers {
      * @param queueCapacity the maximum number of queued tasks
      */
     public static ExecutorService atMost(int threads, int queueCapacity, String name) {
-        return numbered(
-                name,
-                new ThreadPoolExecutor(
-                        threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queueCapacity)));
+        var queue = new LinkedBlockingQueue<Runnable>(queueCapacity);
+        return numbered(name, new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, queue));
     }
 
     private static ExecutorService numbered(String name, ThreadPoolExecutor pool) {
@@ -48,7 +46,7 @@ public final class Workers {
 
     /** {@return a daemon thread that has not been started} */
     public static Thread newThread(String name, Runnable task) {
-        return RunningThreads.create(name, callersClassLoader(), task);
+        return RunningThreads.create(name, callersClassLoader(), task, null);
     }
 
     /** {@return an executor that starts a virtual thread for each task} */

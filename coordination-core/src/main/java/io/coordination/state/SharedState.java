@@ -13,7 +13,6 @@ import io.coordination.state.internal.Stamps;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -40,11 +39,11 @@ final class SharedState<S, E> {
     private final WarningLimit warnings;
 
     final SharedWatchers watchers;
-    private final SharedStateStore store;
+    final SharedStateStore store;
     private final StateDefinition<S, E> definition;
     private final StateNames<S> names;
     private final String machine;
-    private final String key;
+    final String key;
     private final @Nullable Lease lease;
 
     private final @Nullable StateTimeouts<S, E> timeouts;
@@ -75,7 +74,7 @@ final class SharedState<S, E> {
         this.watchers = watchers;
         this.store = store;
         this.definition = definition;
-        this.names = definition.stateNames();
+        this.names = definition.stateNames;
         this.machine = id.definition();
         this.key = Objects.requireNonNull(id.key(), "key");
         this.lease = lease;
@@ -91,19 +90,6 @@ final class SharedState<S, E> {
 
     String name() {
         return definition.name() + " " + key;
-    }
-
-    String key() {
-        return key;
-    }
-
-    boolean isInTransaction() {
-        return store.isInTransaction();
-    }
-
-    /** Reports whether the latest write was committed, after the caller's transaction or at once if there is none. */
-    void afterTransaction(Consumer<Boolean> callback) {
-        store.afterTransaction(callback);
     }
 
     /** Rethrows, once, the exception that the store threw in the caller's transaction. */
@@ -156,7 +142,7 @@ final class SharedState<S, E> {
         if (latest != null
                 && latest.pending() == null
                 && latest.version() > known.state.version()
-                && isInTransaction()) {
+                && store.isInTransaction()) {
             // The transaction's snapshot is too old. On MariaDB and MySQL, it sees the row again once it has written it
             call("read", () -> store.replace(machine, key, latest.stamp(), latest));
             load();
@@ -174,7 +160,7 @@ final class SharedState<S, E> {
         if (stored == null) {
             return initialStoredState(0, NO_STAMP);
         }
-        if (!stored.definition().equals(definition.digest()) && warnings.once(stored.definition())) {
+        if (!stored.definition().equals(definition.digest) && warnings.once(stored.definition())) {
             log.warn(
                     "{} was last changed by an instance with another definition."
                             + " This is expected during an update; otherwise, incompatible instances are running"
@@ -187,7 +173,7 @@ final class SharedState<S, E> {
     private StoredState initialStoredState(long version, String stamp) {
         S initial = definition.initial();
         return new StoredState(
-                names.label(initial), version, 0, names.id(NO_STAMP, initial), stamp, definition.digest(), null);
+                names.label(initial), version, 0, names.id(NO_STAMP, initial), stamp, definition.digest, null);
     }
 
     private S state() {
@@ -269,7 +255,7 @@ final class SharedState<S, E> {
         }
         String id = names.id(nextNonce(), transition.to());
         return write(new StoredState(
-                names.label(transition.to()), known.state.version() + 1, token(), id, id, definition.digest(), null));
+                names.label(transition.to()), known.state.version() + 1, token(), id, id, definition.digest, null));
     }
 
     void clearPending() {
@@ -298,16 +284,11 @@ final class SharedState<S, E> {
 
     /** Stores the present state with this definition, which sets the timers that it lacks. */
     WriteOutcome start() {
-        String stamp = StateNames.idForSameState(nextNonce(), known.state.stamp());
-        String entry = Stamps.hasBegun(known.state) ? known.state.transition() : names.id(nextNonce(), state());
+        StoredState last = known.state;
+        String stamp = StateNames.idForSameState(nextNonce(), last.stamp());
+        String entry = Stamps.hasBegun(last) ? last.transition() : names.id(nextNonce(), state());
         WriteOutcome outcome = write(new StoredState(
-                known.state.state(),
-                known.state.version(),
-                token(),
-                entry,
-                stamp,
-                definition.digest(),
-                known.state.pending()));
+                last.state(), last.version(), token(), entry, stamp, definition.digest, last.pending()));
         rethrowFailure();
         return outcome;
     }
@@ -405,13 +386,9 @@ final class SharedState<S, E> {
                         ? "The definition of this instance has no recovery for this transition: undo it by hand."
                         : "Its actions are being undone.");
         if (transition != null && recovery != null) {
-            recovery.work()
-                    .run(DefaultTransitionContext.withoutRollback(
-                            key,
-                            from,
-                            transition.to(),
-                            transition.event(),
-                            "A recovery action must not register a rollback."));
+            TransitionContext<S, E> context = DefaultTransitionContext.withoutRollback(
+                    key, from, transition.to(), transition.event(), "A recovery action must not register a rollback.");
+            recovery.work().run(context);
         }
         clearPending();
     }
@@ -526,14 +503,9 @@ final class SharedState<S, E> {
     }
 
     private StoredState withPending(@Nullable Pending change, String stamp) {
+        StoredState last = known.state;
         return new StoredState(
-                known.state.state(),
-                known.state.version(),
-                token(),
-                known.state.transition(),
-                stamp,
-                known.state.definition(),
-                change);
+                last.state(), last.version(), token(), last.transition(), stamp, last.definition(), change);
     }
 
     private long token() {

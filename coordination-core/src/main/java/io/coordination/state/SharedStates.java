@@ -3,7 +3,6 @@ package io.coordination.state;
 import io.coordination.Internal;
 import io.coordination.lock.Lease;
 import io.coordination.runtime.InterruptibleThread;
-import io.coordination.runtime.internal.Mutex;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.state.internal.SharedEntity;
 import io.coordination.state.internal.Stamps;
@@ -48,7 +47,6 @@ public final class SharedStates {
     private final Map<String, StateTimeouts<?, ?>> timeoutsByName = new ConcurrentHashMap<>();
     private final SharedWatchers watchers = new SharedWatchers();
     private final SharedEntity.Registry entities = new SharedEntity.Registry();
-    private final Mutex registrationLock = new Mutex();
 
     /** The definitions of other instances that have already been reported. */
     private final WarningLimit warnings = new WarningLimit();
@@ -102,7 +100,7 @@ public final class SharedStates {
         for (int attempt = 1; ; attempt++) {
             StateMachine<S, E> machine = load(definition, shared);
             boolean isStarted = Stamps.hasBegun(shared.known.state)
-                    && shared.known.state.definition().equals(definition.digest());
+                    && shared.known.state.definition().equals(definition.digest);
             WriteOutcome outcome =
                     isStarted || definition.timeoutsIn(machine.state()).isEmpty()
                             ? WriteOutcome.WRITTEN
@@ -137,7 +135,7 @@ public final class SharedStates {
                     shared.name(),
                     "its removal",
                     () -> remove(shared, running),
-                    shared::isInTransaction,
+                    shared.store::isInTransaction,
                     cause -> StateLog.dropped(shared.name(), "its removal", cause)));
             return;
         }
@@ -152,7 +150,7 @@ public final class SharedStates {
 
     private static void remove(SharedState<?, ?> shared, Turn turn) {
         shared.remove();
-        turn.keep(shared::afterTransaction, () -> {});
+        turn.keep(shared.store::afterTransaction, () -> {});
     }
 
     private Turn takeTurn(SharedState<?, ?> shared) throws InterruptedException {
@@ -179,7 +177,7 @@ public final class SharedStates {
     }
 
     private <S, E> SharedState<S, E> createState(StateDefinition<S, E> definition, String key, @Nullable Lease lease) {
-        List<String> problems = definition.stateNames().problems();
+        List<String> problems = definition.stateNames.problems();
         if (!problems.isEmpty()) {
             throw new InvalidDefinitionException(definition.name(), problems);
         }
@@ -202,13 +200,13 @@ public final class SharedStates {
         if (!definition.hasTimeouts() || timeoutsOf(definition) != null) {
             return;
         }
-        registrationLock.run(() -> {
+        synchronized (timeoutsByName) {
             if (timeoutsOf(definition) == null) {
                 StateTimers created =
                         timers.create(definition.name(), definition, timeout -> onTimeout(definition, timeout));
                 timeoutsByName.put(definition.name(), new StateTimeouts<>(definition, created));
             }
-        });
+        }
     }
 
     @SuppressWarnings("unchecked") // the definition is the same

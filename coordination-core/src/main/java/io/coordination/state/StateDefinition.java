@@ -37,10 +37,12 @@ public final class StateDefinition<S, E> {
     /** Keyed by source state, in the order in which they are tried. */
     private final Map<S, List<Transition<S, E>>> transitions;
 
-    private final StateNames<S> stateNames;
-    private final String digest;
     private final boolean hasTimeouts;
-    private final boolean ignoresRepeatedStates;
+    final StateNames<S> stateNames;
+    final boolean ignoresRepeatedStates;
+
+    /** Equal on all instances that have the same states and transitions. */
+    final String digest;
 
     StateDefinition(
             String name,
@@ -57,15 +59,6 @@ public final class StateDefinition<S, E> {
                 transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.after() != null);
         this.stateNames = new StateNames<>(states());
         this.digest = StateNames.toNameBasedUuid(toMermaid(value -> String.valueOf(StateNames.nameOf(value))));
-    }
-
-    StateNames<S> stateNames() {
-        return stateNames;
-    }
-
-    /** Returns a digest that is equal on all instances that have the same states and transitions. */
-    String digest() {
-        return digest;
     }
 
     public static <S, E> StateDefinitionBuilder<S, E> named(String name) {
@@ -101,10 +94,6 @@ public final class StateDefinition<S, E> {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    boolean ignoresRepeatedStates() {
-        return ignoresRepeatedStates;
     }
 
     boolean hasRecoveries() {

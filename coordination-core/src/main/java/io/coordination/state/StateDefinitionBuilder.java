@@ -116,8 +116,7 @@ public final class StateDefinitionBuilder<S, E> {
         if (initialState == null || !problems.isEmpty()) {
             throw new InvalidDefinitionException(name, problems);
         }
-        Map<S, List<Transition<S, E>>> immutable = new LinkedHashMap<>();
-        allTransitions.forEach((state, transitions) -> immutable.put(state, List.copyOf(transitions)));
+        allTransitions.replaceAll((state, transitions) -> List.copyOf(transitions));
         // Keep the declaration order, because it is part of the digest that instances compare
         Set<S> orderedEnds = new LinkedHashSet<>(ends);
         allTransitions.forEach((state, transitions) -> {
@@ -129,7 +128,7 @@ public final class StateDefinitionBuilder<S, E> {
                 name,
                 initialState,
                 Collections.unmodifiableSet(orderedEnds),
-                Collections.unmodifiableMap(immutable),
+                Collections.unmodifiableMap(allTransitions),
                 ignoresRepeatedStates);
     }
 

@@ -176,7 +176,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         TransitionResult<S> result = turn.call(() -> lockAndExecute(request, turn));
         // The deferred requests may have used other handles
         StoredState latest = turn.runDeferred() && shared != null ? shared.entity.latestWrite : null;
-        S state = latest == null ? null : definition.stateNames().find(latest.state(), latest.transition());
+        S state = latest == null ? null : definition.stateNames.find(latest.state(), latest.transition());
         if (latest != null && state != null && latest.version() > current.version()) {
             current = new VersionedState<>(state, latest.version());
         }
@@ -191,7 +191,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                     name,
                     request,
                     () -> runDeferred(request, turn),
-                    () -> shared != null && shared.isInTransaction(),
+                    () -> shared != null && shared.store.isInTransaction(),
                     cause -> reject(request, cause)));
         }
         return turn != null;
@@ -306,7 +306,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionResult<S> createRejectedResult(TransitionRequest<S, E> request, S from) {
-        TransitionStatus withoutTransition = definition.ignoresRepeatedStates() && from.equals(request.target)
+        TransitionStatus withoutTransition = definition.ignoresRepeatedStates && from.equals(request.target)
                 ? TransitionStatus.UNCHANGED
                 : TransitionStatus.NOT_PERMITTED;
         return definition.transitionsFrom(from).stream()
@@ -324,11 +324,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         VersionedState<S> latest = current;
         if (transitionRecord.status() == TransitionStatus.COMMITTED) {
             turn.keep(
-                    shared == null ? callback -> callback.accept(true) : shared::afterTransaction,
+                    shared == null ? callback -> callback.accept(true) : shared.store::afterTransaction,
                     () -> notifyListeners(transitionRecord, before.state(), latest.state()));
         }
         if (shared != null) {
-            shared.afterTransaction(committed -> {
+            shared.store.afterTransaction(committed -> {
                 // One transaction may have made several changes, and rolled some back to a savepoint
                 if (committed ? current.version() < latest.version() : current.version() > before.version()) {
                     current = committed ? latest : before;
@@ -373,7 +373,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     /** Returns the key of a shared state, or the name of a local state. */
     private String key() {
-        return shared == null ? name : shared.key();
+        return shared == null ? name : shared.key;
     }
 
     private TransitionResult<S> result(TransitionStatus status, @Nullable S to, @Nullable Throwable cause) {

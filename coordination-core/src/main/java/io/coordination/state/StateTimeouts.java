@@ -86,7 +86,7 @@ record StateTimeouts<S, E>(StateDefinition<S, E> definition, StateTimers timers)
     }
 
     private @Nullable S stateOf(StoredState current) {
-        return definition.stateNames().find(current.state(), current.transition());
+        return definition.stateNames.find(current.state(), current.transition());
     }
 
     /** Whether the state of a timeout was left, or its entity was removed. */

@@ -38,7 +38,7 @@ public record StoredState(
     public record Pending(String to, Duration left) {
 
         boolean isExpired() {
-            return left.isNegative() || left.isZero();
+            return !left.isPositive();
         }
     }
 }

@@ -34,6 +34,5 @@ record Transition<S, E>(
     record Condition<S, E>(String name, TransitionBuilder.Guard<S, E> guard) {}
 
     /** An action of a transition. The rollback is null if there is nothing to undo. */
-    record Action<S, E>(
-            String name, TransitionBuilder.Work<S, E> work, TransitionBuilder.@Nullable Work<S, E> rollback) {}
+    record Action<S, E>(TransitionBuilder.Work<S, E> work, TransitionBuilder.@Nullable Work<S, E> rollback) {}
 }

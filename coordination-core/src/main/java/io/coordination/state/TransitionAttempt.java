@@ -67,10 +67,9 @@ final class TransitionAttempt<S, E> {
             WriteOutcome commitOutcome = shared == null ? WriteOutcome.WRITTEN : commit(shared);
             if (commitOutcome.isWritten()) {
                 undoIfRolledBack();
-                return result(
-                        transition.isInternal() ? TransitionStatus.INTERNAL : TransitionStatus.COMMITTED,
-                        null,
-                        List.of());
+                TransitionStatus status =
+                        transition.isInternal() ? TransitionStatus.INTERNAL : TransitionStatus.COMMITTED;
+                return result(status, null, List.of());
             }
             dropRequests.run();
             // Do not undo the actions if the change may have been written.
@@ -109,8 +108,8 @@ final class TransitionAttempt<S, E> {
         }
         request.recordFirstCall(settings.time());
         RunningBody body = new RunningBody();
-        Scheduler.@Nullable Scheduled timeoutTask = transition.timeout() == null
-                ? null
+        Scheduler.Scheduled timeoutTask = transition.timeout() == null
+                ? () -> {}
                 : settings.scheduler()
                         .at(settings.time().nanos() + transition.timeout().toNanos(), () -> onTimeout(body));
         try {
@@ -124,9 +123,7 @@ final class TransitionAttempt<S, E> {
         } catch (Throwable failure) {
             return failure;
         } finally {
-            if (timeoutTask != null) {
-                timeoutTask.cancel();
-            }
+            timeoutTask.cancel();
             body.leave();
         }
     }
@@ -146,7 +143,7 @@ final class TransitionAttempt<S, E> {
     }
 
     private void undoIfRolledBack() {
-        if (rollbacks != null && shared != null && shared.isInTransaction()) {
+        if (rollbacks != null && shared != null && shared.store.isInTransaction()) {
             settings.transactions().join(committed -> {
                 if (!committed) {
                     undoLater();

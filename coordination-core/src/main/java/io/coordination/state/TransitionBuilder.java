@@ -57,9 +57,7 @@ public final class TransitionBuilder<S, E> {
      * @param duration longer than zero, and at most 100 years
      */
     public TransitionBuilder<S, E> after(Duration duration) {
-        if (Objects.requireNonNull(duration, "duration").isNegative()
-                || duration.isZero()
-                || duration.compareTo(DueTime.MAX_DELAY) > 0) {
+        if (!Objects.requireNonNull(duration, "duration").isPositive() || duration.compareTo(DueTime.MAX_DELAY) > 0) {
             throw new IllegalArgumentException(
                     "The timeout of a state must be longer than zero and at most 100 years, but was "
                             + LogText.of(duration) + ".");
@@ -79,16 +77,15 @@ public final class TransitionBuilder<S, E> {
      * preceding actions are undone.
      */
     public TransitionBuilder<S, E> then(String name, Work<S, E> work) {
-        actions.add(new Action<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(work, "work"), null));
+        Objects.requireNonNull(name, "name");
+        actions.add(new Action<>(Objects.requireNonNull(work, "work"), null));
         return this;
     }
 
     /** Adds an action with a rollback, which runs if a later action fails or the timeout expires. */
     public TransitionBuilder<S, E> then(String name, Work<S, E> work, Work<S, E> rollback) {
-        actions.add(new Action<>(
-                Objects.requireNonNull(name, "name"),
-                Objects.requireNonNull(work, "work"),
-                Objects.requireNonNull(rollback, "rollback")));
+        Objects.requireNonNull(name, "name");
+        actions.add(new Action<>(Objects.requireNonNull(work, "work"), Objects.requireNonNull(rollback, "rollback")));
         return this;
     }
 
@@ -97,7 +94,7 @@ public final class TransitionBuilder<S, E> {
      * undone.
      */
     public TransitionBuilder<S, E> within(Duration value) {
-        if (Objects.requireNonNull(value, "timeout").isNegative() || value.isZero()) {
+        if (!Objects.requireNonNull(value, "timeout").isPositive()) {
             throw new IllegalArgumentException(
                     "The timeout of a transition must be longer than zero, but was " + LogText.of(value) + ".");
         }
@@ -122,7 +119,7 @@ public final class TransitionBuilder<S, E> {
      * must first check whether there is anything to undo.
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
-        if (Objects.requireNonNull(after, "after").isNegative() || after.isZero()) {
+        if (!Objects.requireNonNull(after, "after").isPositive()) {
             throw new IllegalArgumentException(
                     "The recovery timeout must be positive, but was " + LogText.of(after) + ".");
         }

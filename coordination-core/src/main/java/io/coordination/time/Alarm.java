@@ -2,7 +2,6 @@ package io.coordination.time;
 
 import io.coordination.Internal;
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +17,12 @@ public final class Alarm {
     /** A time that is later than any other. */
     public static final long NEVER = Long.MAX_VALUE;
 
+    private static final Scheduler.Scheduled NO_TIMER = () -> {};
+
     private final Scheduler scheduler;
     private final LongSupplier callback;
-    private final ReentrantLock lock = new ReentrantLock();
     private volatile long scheduledAt = NEVER;
-    private Scheduler.@Nullable Scheduled scheduled;
+    private Scheduler.Scheduled scheduled = NO_TIMER;
     private boolean closed;
 
     /** {@return the end of a time limit that starts at {@code nanos}, or {@link #NEVER} if the limit is null} */
@@ -44,40 +44,25 @@ public final class Alarm {
         if (nanos >= scheduledAt) {
             return;
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             if (nanos < scheduledAt && !closed) {
-                if (scheduled != null) {
-                    scheduled.cancel();
-                }
+                scheduled.cancel();
                 scheduledAt = nanos;
                 scheduled = scheduler.at(nanos, this::fire);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Stops the timer permanently. */
-    public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            if (scheduled != null) {
-                scheduled.cancel();
-            }
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void close() {
+        closed = true;
+        scheduled.cancel();
     }
 
     private void fire() {
-        lock.lock();
-        try {
+        synchronized (this) {
             scheduledAt = NEVER;
-            scheduled = null;
-        } finally {
-            lock.unlock();
+            scheduled = NO_TIMER;
         }
         ringNoLaterThan(callback.getAsLong());
     }

@@ -105,14 +105,11 @@ sealed interface CacheMessage {
         if (kind == CONFIRMATION) {
             return new Confirmation(origin, readProcess(in), sequence);
         }
-        Notice notice = new Notice(
-                origin,
-                in.fixed(),
-                sequence,
-                in.choice(1) == 1,
-                in.choice(1) == 1,
-                readEvictions(in),
-                readEvictions(in));
+        long settings = in.fixed();
+        boolean isLast = in.choice(1) == 1;
+        boolean wantsConfirmation = in.choice(1) == 1;
+        Notice notice =
+                new Notice(origin, settings, sequence, isLast, wantsConfirmation, readEvictions(in), readEvictions(in));
         if (in.hasMore() && in.octet() == VALUE_HASHES) {
             for (Map<Long, Long> keys : notice.evictions.keys.values()) {
                 for (Map.Entry<Long, Long> key : keys.entrySet()) {

@@ -199,13 +199,8 @@ final class EvictionProtocol {
         sendAt = Alarm.NEVER;
         Evictions allBlocked = new Evictions();
         blocked.forEach(allBlocked::addAll);
-        effects.broadcast(new Notice(
-                Objects.requireNonNull(self),
-                settings,
-                sequence,
-                isLast,
-                !unconfirmed.isEmpty(),
-                evictions,
-                allBlocked));
+        ProcessId origin = Objects.requireNonNull(self);
+        effects.broadcast(
+                new Notice(origin, settings, sequence, isLast, !unconfirmed.isEmpty(), evictions, allBlocked));
     }
 }

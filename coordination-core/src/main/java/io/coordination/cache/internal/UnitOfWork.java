@@ -1,6 +1,5 @@
 package io.coordination.cache.internal;
 
-import io.coordination.runtime.internal.Mutex;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,6 @@ public final class UnitOfWork {
     private final @Nullable UnitOfWork parent;
     private final long beganAt;
     private final boolean isReadOnly;
-    private final Mutex lock = new Mutex();
     private CacheChanges pending = new CacheChanges();
     private @Nullable Outcome outcome;
     private volatile boolean hasChanges;
@@ -72,45 +70,41 @@ public final class UnitOfWork {
         return hasChanges || parent != null && parent.hasChanges();
     }
 
-    public boolean evicts(CacheSlot slot) {
-        return lock.call(() -> pending.evicts(slot)) || parent != null && parent.evicts(slot);
+    public synchronized boolean evicts(CacheSlot slot) {
+        return pending.evicts(slot) || parent != null && parent.evicts(slot);
     }
 
     /** Returns the value that is held back for the slot. */
-    public Optional<CacheValue> find(CacheSlot slot) {
-        return lock.call(() -> Optional.ofNullable(pending.values.get(slot))
-                .or(() -> parent == null || pending.evicts(slot) ? Optional.empty() : parent.find(slot)));
+    public synchronized Optional<CacheValue> find(CacheSlot slot) {
+        return Optional.ofNullable(pending.values.get(slot))
+                .or(() -> parent == null || pending.evicts(slot) ? Optional.empty() : parent.find(slot));
     }
 
     /** Adds changes. Those that arrive after the end share its outcome, except that their evictions always apply. */
-    public CacheChanges add(CacheChanges changes) {
-        return lock.call(() -> {
-            boolean hasOnlyCommittedData = readsOnlyCommittedData() && !changes.hasEvictions();
-            pending.addAll(changes);
-            if (outcome != null) {
-                return release(outcome == Outcome.ROLLED_BACK ? Outcome.UNKNOWN : outcome);
-            }
-            hasChanges = true;
-            return hasOnlyCommittedData ? release(Outcome.COMMITTED) : new CacheChanges();
-        });
+    public synchronized CacheChanges add(CacheChanges changes) {
+        boolean hasOnlyCommittedData = readsOnlyCommittedData() && !changes.hasEvictions();
+        pending.addAll(changes);
+        if (outcome != null) {
+            return release(outcome == Outcome.ROLLED_BACK ? Outcome.UNKNOWN : outcome);
+        }
+        hasChanges = true;
+        return hasOnlyCommittedData ? release(Outcome.COMMITTED) : new CacheChanges();
     }
 
     /** Drops the values and keeps the evictions, because a part of the work was rolled back. */
-    public void onPartialRollback() {
-        lock.run(() -> pending.discardValues(value -> true));
+    public synchronized void onPartialRollback() {
+        pending.discardValues(value -> true);
     }
 
     /** Returns a copy of the evictions that are held back. */
-    public CacheChanges evictions() {
-        return lock.call(() -> pending.onlyEvictions());
+    public synchronized CacheChanges evictions() {
+        return pending.onlyEvictions();
     }
 
     /** Ends the unit. Only the first outcome counts. */
-    public CacheChanges end(Outcome result) {
-        return lock.call(() -> {
-            outcome = outcome == null ? result : outcome;
-            return release(outcome);
-        });
+    public synchronized CacheChanges end(Outcome result) {
+        outcome = outcome == null ? result : outcome;
+        return release(outcome);
     }
 
     private CacheChanges release(Outcome result) {

@@ -15,7 +15,7 @@ public final class ExponentialBackoff {
     }
 
     public static Duration delay(Duration first, int doublings, Duration maximum) {
-        long factor = 1L << Math.max(0, Math.min(doublings, MAX_DOUBLINGS));
+        long factor = 1L << Math.clamp(doublings, 0, MAX_DOUBLINGS);
         return first.compareTo(maximum.dividedBy(factor)) > 0 ? maximum : first.multipliedBy(factor);
     }
 }

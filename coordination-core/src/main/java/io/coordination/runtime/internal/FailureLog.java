@@ -3,7 +3,7 @@ package io.coordination.runtime.internal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -35,7 +35,7 @@ public final class FailureLog {
     private final Executor later;
 
     /** In the order of their last failures. Guarded by its monitor. */
-    private final Map<Kind, Series> series = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<Kind, Series> series = new LinkedHashMap<>(16, 0.75f, true);
 
     public FailureLog(Logger log) {
         this(log, System::nanoTime, Delays.after(Duration.ofSeconds(10)));
@@ -77,7 +77,7 @@ public final class FailureLog {
                     later.execute(() -> report(level, subject, current));
                 }
             } else if (series.size() > MAX_SERIES) {
-                series.remove(series.keySet().iterator().next());
+                series.pollFirstEntry();
             }
             return isFirst;
         }

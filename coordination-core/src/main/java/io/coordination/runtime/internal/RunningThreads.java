@@ -29,12 +29,7 @@ public final class RunningThreads {
 
     private RunningThreads() {}
 
-    /** Returns a daemon thread that has not been started. It inherits no thread-locals. */
-    public static Thread create(String name, @Nullable ClassLoader loader, Runnable task) {
-        return create(name, loader, task, null);
-    }
-
-    /** Lets the pool use such threads, and end each one that is idle. */
+    /** Lets the pool use threads from {@link #create}, and end each one that is idle. */
     public static <P extends ThreadPoolExecutor> P manage(
             P pool, @Nullable ClassLoader loader, Supplier<String> names) {
         pool.setThreadFactory(task -> create(names.get(), loader, task, pool));
@@ -43,7 +38,8 @@ public final class RunningThreads {
         return pool;
     }
 
-    private static Thread create(
+    /** Returns a daemon thread that has not been started. It inherits no thread-locals. */
+    public static Thread create(
             String name, @Nullable ClassLoader loader, Runnable task, @Nullable ThreadPoolExecutor pool) {
         Thread thread = new Thread(null, task, name, 0, false);
         thread.setDaemon(true);
