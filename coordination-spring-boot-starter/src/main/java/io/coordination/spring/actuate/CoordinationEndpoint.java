@@ -107,14 +107,17 @@ public final class CoordinationEndpoint {
         int maxRows = validateLimit(limit);
         List<LockStatus> statuses = locks.locks();
         LockTotals totals = LockTotals.of(statuses);
+        List<LockStatus> selected = statuses.stream()
+                .filter(lock -> name == null || lock.resource().name().equals(name))
+                .toList();
         ReportSections used = sections.get();
         return filter.apply(new CoordinationReport(
                 node.id(),
                 node.scope(),
                 node.store(),
                 new Totals(totals.held(), totals.waiting(), totals.atRisk(), history.ended(), history.lost()),
-                held(filterByName(name, statuses), maxRows),
-                waiting(filterByName(name, statuses), maxRows),
+                held(selected.stream(), maxRows),
+                waiting(selected.stream(), maxRows),
                 ended(name, maxRows),
                 used.peers() == null ? null : used.peers().report(),
                 used.operations() == null ? null : used.operations().report(name, maxRows),
@@ -155,11 +158,6 @@ public final class CoordinationEndpoint {
                 .limit(maxRows)
                 .map(ElectionRow::of)
                 .toList();
-    }
-
-    private static Stream<LockStatus> filterByName(@Nullable String name, List<LockStatus> locks) {
-        return locks.stream()
-                .filter(lock -> name == null || lock.resource().name().equals(name));
     }
 
     private static List<HeldRow> held(Stream<LockStatus> locks, int maxRows) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Converts a {@link Diagnosis} into a health status with details. It uses no Spring Boot types, because they differ
  * between Spring Boot 3 and 4.
  */
-final class HealthCheck {
+record HealthCheck(Supplier<Diagnosis> diagnoses, DataFilter filter) {
 
     static final String FAILURE_MESSAGE = "The coordination health check failed";
 
@@ -30,14 +30,6 @@ final class HealthCheck {
 
     /** @param status the code of a Spring Boot health status */
     record Result(String status, Map<String, Object> details) {}
-
-    private final Supplier<Diagnosis> diagnoses;
-    private final DataFilter filter;
-
-    HealthCheck(Supplier<Diagnosis> diagnoses, DataFilter filter) {
-        this.filter = filter;
-        this.diagnoses = diagnoses;
-    }
 
     Result run() {
         Diagnosis diagnosis = diagnoses.get();
@@ -51,8 +43,12 @@ final class HealthCheck {
         details.put("atRisk", totals.atRisk());
         List<String> problems = new ArrayList<>();
         ThreadedLeaseStore store = diagnosis.store();
-        // This call may be the first to detect a store failure, so it must precede the diagnosis
-        checkStoreSettings(store, problems);
+        // Queries the store, so it is not part of Diagnosis, which must read only in-memory state.
+        // This call may be the first to detect a store failure, so it must precede the diagnosis.
+        String storeWarning = store == null ? null : store.warning();
+        if (storeWarning != null) {
+            problems.add(storeWarning);
+        }
         addFenceWarnings(diagnosis.fenceWaits(), problems);
         List<Finding> findings = diagnosis.findings(totals);
         problems.addAll(describe(findings, filter));
@@ -93,14 +89,6 @@ final class HealthCheck {
                 .toList();
     }
 
-    /** Queries the store. This check is not part of {@link Diagnosis}, which must read only in-memory state. */
-    private static void checkStoreSettings(@Nullable ThreadedLeaseStore store, List<String> problems) {
-        String warning = store == null ? null : store.warning();
-        if (warning != null) {
-            problems.add(warning);
-        }
-    }
-
     /** The store may use the same database, and has then reported it already. */
     private static void addFenceWarnings(@Nullable FenceWaits waits, List<String> problems) {
         for (String warning : waits == null ? List.<String>of() : waits.databaseWarnings()) {
@@ -116,14 +104,14 @@ final class HealthCheck {
         if (operations == null) {
             return;
         }
-        long failed = operations.totals().unresolvedRollbacks();
+        long failed = operations.totals.unresolvedRollbacks();
         if (failed > 0) {
             problems.add(failed + (failed == 1 ? " rollback has" : " rollbacks have")
                     + " failed since startup. The log of io.coordination.operation names them."
                     + " Retry them, or undo the work by hand.");
         }
         details.put("abandonedOperations", operations.counts().abandoned());
-        details.put("failedRollbacks", operations.totals().failedRollbacks());
+        details.put("failedRollbacks", operations.totals.failedRollbacks());
     }
 
     private static void addLeaders(@Nullable InstanceCoordinator coordinator, Map<String, Object> details) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationsView {
 
     private final AtomicOperationExecutor executor;
-    private final OperationTotals totals;
+    final OperationTotals totals;
     private final @Nullable OperationHistory history;
 
     /** @param history null if the endpoint that shows the history is disabled */
@@ -41,9 +41,5 @@ public final class OperationsView {
 
     OperationCounts counts() {
         return executor.counts();
-    }
-
-    OperationTotals totals() {
-        return totals;
     }
 }

@@ -8,8 +8,6 @@ import io.coordination.state.AtomicStateManager;
 import io.coordination.state.TransitionRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,15 +48,16 @@ public record StateRow(
     }
 
     static StateRow of(AtomicStateManager<?, ?> manager, int maxRows) {
-        List<RequestRow> history = new ArrayList<>();
-        manager.history().forEach(request -> history.add(RequestRow.of(request)));
-        Collections.reverse(history);
+        List<RequestRow> history = manager.history().reversed().stream()
+                .limit(maxRows)
+                .map(RequestRow::of)
+                .toList();
         return new StateRow(
                 manager.name(),
                 manager.definition().name(),
                 String.valueOf(manager.state()),
                 manager.version(),
-                List.copyOf(history.subList(0, Math.min(maxRows, history.size()))),
+                history,
                 manager.definition().toMermaid());
     }
 }

@@ -31,9 +31,7 @@ final class JobNames {
     /** Returns the identity of the job of one schedule. Each call must be paired with {@link #release}. */
     synchronized JobIdentity acquire(String lock, ScheduledMethod method) {
         scheduleCounts.merge(method, 1, Integer::sum);
-        JobIdentity identity = identities.containsKey(method) ? identities.get(method) : identify(lock, method);
-        identities.put(method, identity);
-        return identity;
+        return identities.computeIfAbsent(method, key -> identify(lock, method));
     }
 
     private JobIdentity identify(String lock, ScheduledMethod method) {

@@ -173,10 +173,8 @@ public final class JobTasks {
         JobIdentity identity = names.acquire(lock, jobMethod.method);
         String name = identity.defaultName();
 
-        JobSettings settings = jobMethod
-                .job
-                .settings()
-                .withRunsMissedTick(runsMissedTicks && jobMethod.job.settings().runsMissedTick());
+        JobSettings declared = jobMethod.job.settings();
+        JobSettings settings = declared.withRunsMissedTick(runsMissedTicks && declared.runsMissedTick());
         JobErrors errors = new JobErrors(name, rethrow -> runOn(scheduler, new DispatchedTask(task, rethrow)));
         JobRegistry.Registration registration = registry.add(identity, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {

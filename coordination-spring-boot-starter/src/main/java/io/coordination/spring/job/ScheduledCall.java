@@ -43,7 +43,9 @@ public final class ScheduledCall {
     private final boolean isReactive;
     private final Firing firing;
     private final JobRegistry registry;
-    private final CompletableFuture<@Nullable Void> outcomeStored = new CompletableFuture<>();
+
+    /** Completes after the firing has ended and its outcome has been stored, or storing has failed. */
+    final CompletableFuture<@Nullable Void> outcomeStored = new CompletableFuture<>();
 
     /** Counts the scheduler's own call and the unfinished attempts. */
     private int referenceCount = 1;
@@ -232,10 +234,5 @@ public final class ScheduledCall {
         }
         Object unused = firing.end(finalResult).thenRun(() -> outcomeStored.complete(null));
         return true;
-    }
-
-    /** Completes after the firing has ended and its outcome has been stored, or storing has failed. */
-    CompletableFuture<@Nullable Void> outcomeStored() {
-        return outcomeStored;
     }
 }

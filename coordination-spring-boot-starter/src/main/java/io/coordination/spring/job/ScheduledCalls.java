@@ -88,7 +88,7 @@ public final class ScheduledCalls {
     private static void awaitOutcomeStored(ScheduledCall call) {
         boolean isInterrupted = Thread.interrupted();
         // After a timeout, the outcome is stored in the background
-        Futures.await(call.outcomeStored(), STORE_TIMEOUT);
+        Futures.await(call.outcomeStored, STORE_TIMEOUT);
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }
@@ -97,7 +97,7 @@ public final class ScheduledCalls {
     /** Resumes the scheduler's call of an {@code @Async} method on the executor's thread. */
     @Nullable
     Object resume(ScheduledMethod method, MethodInvocation invocation) throws Throwable {
-        ScheduledCall call = method.equals(currentMethod()) ? null : takePendingCall(method);
+        ScheduledCall call = currentCall(method) != null ? null : takePendingCall(method);
         return call == null ? invocation.proceed() : runResumed(call, invocation);
     }
 
@@ -112,11 +112,6 @@ public final class ScheduledCalls {
         } finally {
             end(call);
         }
-    }
-
-    private @Nullable ScheduledMethod currentMethod() {
-        ScheduledCall call = currentCall.get();
-        return call == null ? null : call.method;
     }
 
     private @Nullable ScheduledCall takePendingCall(ScheduledMethod method) {
@@ -136,7 +131,8 @@ public final class ScheduledCalls {
     /** Returns the scheduler's call of this method on the calling thread, or null if there is none. */
     @Nullable
     ScheduledCall currentCall(ScheduledMethod method) {
-        return method.equals(currentMethod()) ? currentCall.get() : null;
+        ScheduledCall call = currentCall.get();
+        return call != null && method.equals(call.method) ? call : null;
     }
 
     /** Begins an attempt of the scheduler's call of this method. Returns null for a direct call. */

@@ -119,7 +119,11 @@ public final class GrantRaiser implements FencedGrants {
             if (request != null
                     && LeaseRow.timeMicros(result.lock().owner())
                             == request.ticket().micros()) {
-                keep(request.resource(), new LeaseFence.Raise(rows.location(), result.fence(), System.nanoTime()));
+                LeaseFence.Raise raise = new LeaseFence.Raise(rows.location(), result.fence(), System.nanoTime());
+                if (raises.put(request.resource(), raise) != null) {
+                    // The previous lease has not used its raise
+                    fencedNames.remove(request.resource().name());
+                }
             }
         }
         return taken;
@@ -141,12 +145,5 @@ public final class GrantRaiser implements FencedGrants {
         return statements.query(
                 steps.statements().get(last),
                 (row, index) -> new Taken(LeaseRow.mapRow(row, index), FenceRow.read(row, FIRST_FENCE_COLUMN)));
-    }
-
-    private void keep(Resource resource, LeaseFence.Raise raise) {
-        if (raises.put(resource, raise) != null) {
-            // The previous lease has not used its raise
-            fencedNames.remove(resource.name());
-        }
     }
 }

@@ -124,9 +124,19 @@ public final class LeaseProtocol {
                 }
             }
         }
-        enqueue(jdbc, toEnqueue);
-        dequeue(jdbc, toDequeue);
-        resetQueues(jdbc, withUnreliableQueue);
+        if (!toEnqueue.isEmpty()) {
+            queued.addAll(toEnqueue);
+            waiters.add(jdbc, toEnqueue);
+        }
+        if (!toDequeue.isEmpty()) {
+            waiters.remove(jdbc, toDequeue);
+            toDequeue.forEach(queued::remove);
+        }
+        if (!withUnreliableQueue.isEmpty()) {
+            // Drops all dead waiters. Live waiters are woken and rejoin with their original tickets.
+            waiters.clear(jdbc, withUnreliableQueue);
+            rows.clearWaiterFlags(jdbc, withUnreliableQueue);
+        }
         return responses;
     }
 
@@ -254,28 +264,6 @@ public final class LeaseProtocol {
             }
         });
         return handOvers.isEmpty() || rows.handOver(jdbc, handOvers) == handOvers.size();
-    }
-
-    private void enqueue(Session jdbc, List<Waiter> toEnqueue) {
-        if (!toEnqueue.isEmpty()) {
-            queued.addAll(toEnqueue);
-            waiters.add(jdbc, toEnqueue);
-        }
-    }
-
-    private void dequeue(Session jdbc, List<Waiter> toDequeue) {
-        if (!toDequeue.isEmpty()) {
-            waiters.remove(jdbc, toDequeue);
-            toDequeue.forEach(queued::remove);
-        }
-    }
-
-    /** Clears the queues to drop all dead waiters. Live waiters are woken and rejoin with their original tickets. */
-    private void resetQueues(Session jdbc, List<String> locks) {
-        if (!locks.isEmpty()) {
-            waiters.clear(jdbc, locks);
-            rows.clearWaiterFlags(jdbc, locks);
-        }
     }
 
     AcquireAnswer.Granted toUncontendedGrant(LeaseRequest request, long tokenBase) {

@@ -90,11 +90,9 @@ public final class LockRows {
      * two batches cannot deadlock.
      */
     Map<String, LeaseRow> tryAcquire(Session jdbc, List<Claim> claims) {
-        return rowsById(LockDialect.of(dialect)
-                .take(
-                        jdbc,
-                        rules,
-                        claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
+        List<Claim> sorted =
+                claims.stream().sorted(Comparator.comparing(Claim::id)).toList();
+        return rowsById(LockDialect.of(dialect).take(jdbc, rules, sorted));
     }
 
     /** Also raises the tokens of fenced locks where possible. Each request has its claim at the same index. */

@@ -46,7 +46,10 @@ public record MySqlLockDialect(Dialect dialect) implements LockDialect {
         } else {
             jdbc.update(upsert.text(), upsert.values());
         }
-        return dialect.query(jdbc, readTakenSql(rules, claims), LeaseRow::mapRow);
+        Sql read = new Sql("select " + LeaseRow.columns(dialect.now()) + " from "
+                        + dialect.tableReferenceById(rules.table()) + " where ")
+                .add(dialect.in("id", claims.stream().map(Claim::id).toList()));
+        return dialect.query(jdbc, read, LeaseRow::mapRow);
     }
 
     public static Sql takeSql(TakeRules rules, List<Claim> claims, String tokenBase) {
@@ -54,12 +57,6 @@ public record MySqlLockDialect(Dialect dialect) implements LockDialect {
         return new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
                 .add(" on duplicate key update " + UPSERT_ASSIGNMENTS);
-    }
-
-    private Sql readTakenSql(TakeRules rules, List<Claim> claims) {
-        return new Sql("select " + LeaseRow.columns(dialect.now()) + " from "
-                        + dialect.tableReferenceById(rules.table()) + " where ")
-                .add(dialect.in("id", claims.stream().map(Claim::id).toList()));
     }
 
     /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */

@@ -60,15 +60,6 @@ public record PostgresLockDialect(Dialect dialect) implements LockDialect {
      * much faster than the batch statement.
      */
     private List<LeaseRow> takeIfUncontended(JdbcOperations jdbc, TakeRules rules, Claim claim) {
-        Sql upsert = takeIfUncontendedSql(rules, claim);
-        return jdbc.query(
-                upsert.text(),
-                (row, number) -> new LeaseRow(
-                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
-                upsert.values());
-    }
-
-    private Sql takeIfUncontendedSql(TakeRules rules, Claim claim) {
         String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
                 + rules.row("?, ?, ?, ?, ?, ?", dialect.now(), "?")
                 + " where " + GRANT_SETTINGS
@@ -76,7 +67,11 @@ public record PostgresLockDialect(Dialect dialect) implements LockDialect {
                 + " lease_until = excluded.lease_until, token_base = greatest(held.token_base + 1, excluded.token_base), next_owner = '', next_ticket = 0"
                 + " where held.owner = '' and held.lease_until <= excluded.token_base and held.next_owner in ('', excluded.owner)"
                 + " returning token_base, others_wait";
-        return new Sql(upsert, claim.values());
+        return jdbc.query(
+                upsert,
+                (row, number) -> new LeaseRow(
+                        claim.id(), claim.owner(), claim.thread(), row.getLong(1), claim.lease(), "", row.getInt(2)),
+                claim.values());
     }
 
     public Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {

@@ -12,7 +12,6 @@ import io.coordination.spring.internal.lifecycle.StartGate;
 import io.coordination.spring.internal.lifecycle.StarterBeans;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.lock.DeclaredLock;
-import io.coordination.spring.internal.lock.PermitCountValidator;
 import io.coordination.spring.internal.message.ListenerMethods;
 import io.coordination.spring.internal.operation.OperationGraph;
 import io.coordination.spring.internal.operation.OperationMethod;
@@ -27,7 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,16 +41,17 @@ public final class AnnotationValidator {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
+    private record LockUsage(String location, int permits) {}
+
     private final ConfigurableListableBeanFactory beans;
     private final AnnotatedMethods annotatedMethods;
     private final ConfiguredLocks configuredLocks;
     private final ListenerMethods listeners;
     private final DefaultNames defaultNames = new DefaultNames();
-    private final PermitCountValidator permitValidator = new PermitCountValidator();
     private final OperationGraph operationGraph = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
     private final Set<Class<?>> inspectedTypes = new HashSet<>();
-    private final Set<String> lockNames = new TreeSet<>();
+    private final Map<String, LockUsage> firstLockUsages = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
     private boolean hasJobs;
 
@@ -70,6 +70,7 @@ public final class AnnotationValidator {
     void finish() {
         orderDestruction();
         problems.addAll(operationGraph.problems());
+        Set<String> lockNames = firstLockUsages.keySet();
         problems.addAll(configuredLocks.variables().findAmbiguities(lockNames));
         checkExecutors();
         if (!problems.isEmpty()) {
@@ -78,7 +79,7 @@ public final class AnnotationValidator {
         if (!lockNames.isEmpty()) {
             beans.getBeanProvider(LockNameListener.class)
                     .forEach(listener ->
-                            lockNames.forEach(name -> listener.lockNamed(name, permitValidator.permitsFor(name))));
+                            firstLockUsages.forEach((name, usage) -> listener.lockNamed(name, usage.permits())));
         }
         listeners.register();
         InactiveAnnotations.warnIfShedLockIsNotEnabled(beans);
@@ -159,8 +160,7 @@ public final class AnnotationValidator {
                 AnnotatedMethod annotated = annotatedMethods.read(method, type, methodProblems);
                 hasJobs |= annotated.job() != null;
                 for (DeclaredLock lock : annotated.declaredLocks()) {
-                    lockNames.add(lock.name());
-                    permitValidator.check(lock.name(), lock.options().permits(), location, methodProblems);
+                    checkPermits(lock.name(), lock.options().permits(), location, methodProblems);
                 }
                 if (methodProblems.isEmpty()) {
                     intercepted.put(method, annotated.summarize(method, type));
@@ -190,6 +190,17 @@ public final class AnnotationValidator {
         listeners.warnAboutSeparateOrders(bean);
         if (!intercepted.isEmpty() && inspectedTypes.add(type)) {
             SelfInvocations.warn(type, intercepted);
+        }
+    }
+
+    /** All methods that use a lock name need the same number of permits. A larger one would violate the other limit. */
+    private void checkPermits(String name, int permits, String location, List<String> methodProblems) {
+        LockUsage first = firstLockUsages.putIfAbsent(name, new LockUsage(location, permits));
+        if (first != null && first.permits() != permits) {
+            methodProblems.add("the lock \"" + name + "\" has permits = " + permits + " here, but permits = "
+                    + first.permits() + " on " + first.location()
+                    + ". All uses of a name must have the same number. Change one of them, or set coordination.locks.names["
+                    + name + "].permits.");
         }
     }
 

@@ -186,15 +186,11 @@ final class ThisTracker extends MethodVisitor implements Opcodes {
 
     @Override
     public void visitTableSwitchInsn(int min, int max, Label other, Label... labels) {
-        visitSwitch(other, labels);
+        visitLookupSwitchInsn(other, new int[0], labels);
     }
 
     @Override
     public void visitLookupSwitchInsn(Label other, int[] keys, Label[] labels) {
-        visitSwitch(other, labels);
-    }
-
-    private void visitSwitch(Label other, Label[] labels) {
         pop();
         stackAtLabel.put(other, List.copyOf(stack));
         Stream.of(labels).forEach(label -> stackAtLabel.put(label, List.copyOf(stack)));

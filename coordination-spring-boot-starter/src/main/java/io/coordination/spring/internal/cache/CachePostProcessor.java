@@ -153,7 +153,7 @@ public final class CachePostProcessor
                 check(() -> manager.isEmpty() ? defaultManager() : beans.getBean(manager, CacheManager.class), name);
             }
         }));
-        Set<String> unknown = new TreeSet<>(caches.names());
+        Set<String> unknown = new TreeSet<>(caches.names);
         unknown.removeIf(name -> known.contains(name) || name.equals(CoordinatedCaches.ALL));
         unknown.forEach(name -> check(this::defaultManager, name));
         selectedCacheBeans.forEach(this::checkInjections);

@@ -56,7 +56,7 @@ final class CacheRegions {
     private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
     /** The most recently used ones, because a key prefix may contain anything. Guarded by its monitor. */
-    private final Map<CacheRegion, Boolean> shared = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<CacheRegion, Boolean> shared = new LinkedHashMap<>(16, 0.75f, true);
 
     CacheRegions(CacheCoordinator coordinator, Function<String, CacheCounts> counts) {
         this.coordinator = coordinator;
@@ -162,9 +162,7 @@ final class CacheRegions {
                 register(cache, region);
             }
             if (shared.size() > MAX_SHARED_REGIONS) {
-                CacheRegion eldest = shared.keySet().iterator().next();
-                shared.remove(eldest);
-                coordinator.unregister(eldest);
+                coordinator.unregister(shared.sequencedKeySet().removeFirst());
             }
         }
     }

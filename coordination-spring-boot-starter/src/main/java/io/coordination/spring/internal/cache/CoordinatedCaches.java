@@ -6,9 +6,9 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
-import io.coordination.runtime.internal.Delays;
 import io.coordination.spring.internal.cache.CacheRegions.Declaration;
 import io.coordination.spring.internal.context.LimitedNames;
+import io.coordination.spring.internal.lifecycle.Lifecycles;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -50,7 +50,7 @@ public final class CoordinatedCaches implements AutoCloseable {
     final CacheTransactions transactions;
     final @Nullable CachedPublishers publishers;
 
-    private final Set<String> names;
+    final Set<String> names;
     private final Map<String, Declaration> declarations = new HashMap<>();
     private final Scheduler scheduler;
     private final CacheCoordinator coordinator;
@@ -96,10 +96,7 @@ public final class CoordinatedCaches implements AutoCloseable {
     }
 
     public CompletableFuture<?> stop() {
-        return Delays.completeOnTimeout(
-                coordinator.stop(updates.openWork.get() == 0).thenApply(confirmed -> true),
-                false,
-                Duration.ofSeconds(1));
+        return Lifecycles.atMost(Duration.ofSeconds(1), coordinator.stop(updates.openWork.get() == 0));
     }
 
     @Override
@@ -153,10 +150,6 @@ public final class CoordinatedCaches implements AutoCloseable {
         return !(inner instanceof CoordinatedCache) && inner instanceof InfrastructureProxy proxy
                 ? unwrap((Cache) proxy.getWrappedObject())
                 : inner;
-    }
-
-    Set<String> names() {
-        return names;
     }
 
     public RuntimeException invalidNames(String reason) {

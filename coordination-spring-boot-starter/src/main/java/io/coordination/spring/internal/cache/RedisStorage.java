@@ -14,15 +14,14 @@ import io.lettuce.core.api.async.RedisKeyAsyncCommands;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
@@ -232,14 +231,7 @@ final class RedisStorage implements CacheStorage {
         private void delete(Function<RedisConnection, Stream<byte[]>> finder) {
             try (RedisConnection connection = Objects.requireNonNull(server).getConnection();
                     Stream<byte[]> found = finder.apply(connection)) {
-                List<byte[]> batch = new ArrayList<>();
-                for (Iterator<byte[]> keys = found.iterator(); keys.hasNext(); ) {
-                    batch.add(keys.next());
-                    if (batch.size() == BATCH_SIZE || !keys.hasNext()) {
-                        deleteBatch(connection, batch);
-                        batch.clear();
-                    }
-                }
+                found.gather(Gatherers.windowFixed(BATCH_SIZE)).forEach(batch -> deleteBatch(connection, batch));
             }
         }
 

@@ -132,27 +132,16 @@ public final class WorkObservations implements WorkContext, WaitTracer, SmartIni
     }
 
     private Observation send(String name, Map<String, String> trace) {
-        return Observation.createNotStarted(
-                name,
-                () -> {
-                    SenderContext<Map<String, String>> context =
-                            new SenderContext<>((carrier, key, value) -> trace.put(key, value), Kind.PRODUCER);
-                    context.setCarrier(trace);
-                    return context;
-                },
-                registry);
+        SenderContext<Map<String, String>> context =
+                new SenderContext<>((carrier, key, value) -> trace.put(key, value), Kind.PRODUCER);
+        context.setCarrier(trace);
+        return Observation.createNotStarted(name, () -> context, registry);
     }
 
     private Observation receive(String name, Attempt attempt, Headers headers) {
-        return Observation.createNotStarted(
-                        name,
-                        () -> {
-                            ReceiverContext<Map<String, String>> context =
-                                    new ReceiverContext<>(Map::get, Kind.CONSUMER);
-                            context.setCarrier(headers);
-                            return context;
-                        },
-                        registry)
+        ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
+        context.setCarrier(headers);
+        return Observation.createNotStarted(name, () -> context, registry)
                 .highCardinalityKeyValue("attempt", Integer.toString(attempt.number()));
     }
 

@@ -2,7 +2,6 @@ package io.coordination.spring.internal.job;
 
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,7 +34,7 @@ public final class JobErrors {
 
     public void handle(Throwable failure) {
         Future<?> first = firstHandling.get();
-        if ((first == null || hasRethrown(first))
+        if ((first == null || first.state() == Future.State.FAILED)
                 && !failures.isFirst(Level.ERROR, "Failures of the job " + job, failure)) {
             log.debug("The job {} has failed.", job, failure);
             return;
@@ -45,18 +44,5 @@ public final class JobErrors {
         } catch (RejectedExecutionException shuttingDown) {
             log.error("The job {} has failed.", job, failure);
         }
-    }
-
-    private static boolean hasRethrown(Future<?> handling) {
-        try {
-            if (handling.isDone() && !handling.isCancelled()) {
-                handling.get();
-            }
-        } catch (ExecutionException rethrown) {
-            return true;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return false;
     }
 }

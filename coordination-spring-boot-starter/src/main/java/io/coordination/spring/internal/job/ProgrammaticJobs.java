@@ -131,12 +131,11 @@ public final class ProgrammaticJobs implements JobScheduler {
     }
 
     private static Schedule toSchedule(JobDefinition.Trigger trigger) {
-        if (trigger instanceof JobDefinition.Cron cron) {
-            return CronTimes.of(cron.expression(), cron.zone(), ZoneId.systemDefault());
-        }
-        return trigger instanceof JobDefinition.FixedRate rate
-                ? new Schedule.FixedRate(rate.period())
-                : new Schedule.FixedDelay(((JobDefinition.FixedDelay) trigger).delay());
+        return switch (trigger) {
+            case JobDefinition.Cron cron -> CronTimes.of(cron.expression(), cron.zone(), ZoneId.systemDefault());
+            case JobDefinition.FixedRate rate -> new Schedule.FixedRate(rate.period());
+            case JobDefinition.FixedDelay delay -> new Schedule.FixedDelay(delay.delay());
+        };
     }
 
     private final class Job {

@@ -1,10 +1,13 @@
 package io.coordination.spring.internal.json;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.GeneratorSettings;
 import tools.jackson.databind.cfg.SerializationContexts;
@@ -13,6 +16,7 @@ import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.ser.SerializationContextExt;
 import tools.jackson.databind.ser.SerializerCache;
 import tools.jackson.databind.ser.SerializerFactory;
+import tools.jackson.databind.util.NameTransformer;
 
 /**
  * Applies {@link ErasedTypes} to Jackson 3.
@@ -88,11 +92,10 @@ final class ErasedTypeIds extends SerializationContexts {
             if (typeSerializer == null || !ErasedTypes.canWriteId(serializer, ValueSerializer.class)) {
                 return serializer;
             }
-            return typeSerializer.getTypeIdResolver() != null
-                            && ErasedTypes.isClassName(
-                                    typeSerializer.getTypeIdResolver().getMechanism())
+            var resolver = typeSerializer.getTypeIdResolver();
+            return resolver != null && ErasedTypes.isClassName(resolver.getMechanism())
                     ? serializer
-                    : new TypeIdWriter(serializer, typeSerializer.forProperty(this, property));
+                    : new IdWriter(serializer, typeSerializer.forProperty(this, property));
         }
 
         /** An annotation on the property takes precedence, even if it specifies that no type id is written. */
@@ -100,6 +103,60 @@ final class ErasedTypeIds extends SerializationContexts {
             return property != null
                     && getAnnotationIntrospector().findPolymorphicTypeInfo(getConfig(), property) == null
                     && ErasedTypes.isErased(property.getMember());
+        }
+    }
+
+    /**
+     * Writes a value with the type id of its runtime class, unless its declared type already requires an id. Jackson's
+     * own wrapper does not support unwrapping or the check for empty values.
+     */
+    private static final class IdWriter extends ValueSerializer<Object> {
+
+        private final ValueSerializer<Object> serializer;
+        private final TypeSerializer typeSerializer;
+
+        @SuppressWarnings("unchecked")
+        IdWriter(ValueSerializer<?> serializer, TypeSerializer typeSerializer) {
+            this.serializer = (ValueSerializer<Object>) serializer;
+            this.typeSerializer = typeSerializer;
+        }
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializationContext context) {
+            serializer.serializeWithType(value, json, context, typeSerializer);
+        }
+
+        @Override
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializationContext context, TypeSerializer declared) {
+            serializer.serializeWithType(value, json, context, declared);
+        }
+
+        @Override
+        public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+            return new IdWriter(context.handleSecondaryContextualization(serializer, property), typeSerializer);
+        }
+
+        @Override
+        public @Nullable ValueSerializer<?> withIgnoredProperties(Set<String> names) {
+            ValueSerializer<?> changed = serializer.withIgnoredProperties(names);
+            return changed == null ? null : new IdWriter(changed, typeSerializer);
+        }
+
+        /** An unwrapped value cannot carry a type id. */
+        @Override
+        public ValueSerializer<Object> unwrappingSerializer(NameTransformer names) {
+            return serializer.unwrappingSerializer(names);
+        }
+
+        @Override
+        public boolean isEmpty(SerializationContext context, Object value) {
+            return serializer.isEmpty(context, value);
+        }
+
+        @Override
+        public boolean usesObjectId() {
+            return serializer.usesObjectId();
         }
     }
 }

@@ -70,7 +70,7 @@ public final class Fingerprints {
     public Function<List<? extends @Nullable Object>, Fingerprint> forParameters(List<Parameter> parameters) {
         String types = digest(describeTypes(parameters)).substring(0, 8);
         Set<String> names = parameters.stream()
-                .flatMap(parameter -> values.model().propertyNamesIn(parameter.type()))
+                .flatMap(parameter -> values.model.propertyNamesIn(parameter.type()))
                 .map(PlainJson::hashOf)
                 .collect(Collectors.toCollection(TreeSet::new));
         String storedNames = names.size() > MAX_NAMES ? "" : String.join("", names);
@@ -102,7 +102,7 @@ public final class Fingerprints {
         StringJoiner description = new StringJoiner(" ");
         for (Parameter parameter : parameters) {
             description.add(parameter.name());
-            for (Class<?> type : values.model().classesIn(parameter.type())) {
+            for (Class<?> type : values.model.classesIn(parameter.type())) {
                 description.add(type.getName());
                 ClassModel.fieldsOf(type)
                         .forEach(field -> description

@@ -15,17 +15,12 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.NamingBase;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -99,8 +94,7 @@ public final class Jackson2Mapper implements Mapper {
         if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl defaultProvider) {
             mapper.setSerializerProvider(new Jackson2TypeIds(defaultProvider));
         }
-        AnnotationIntrospector introspector =
-                AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
+        AnnotationIntrospector introspector = new Jackson2Introspector();
         return mapper.deactivateDefaultTyping()
                 .setAnnotationIntrospectors(
                         AnnotationIntrospector.pair(
@@ -346,23 +340,6 @@ public final class Jackson2Mapper implements Mapper {
         @Override
         public String translate(String propertyName) {
             return propertyName.toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /** Applies {@link Aliases} to Jackson 2. */
-    private static final class Jackson2Aliases extends NopAnnotationIntrospector {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public void findEnumAliases(
-                MapperConfig<?> config, AnnotatedClass type, Enum<?>[] constants, String[][] aliases) {
-            Aliases.addTo(aliases, constants);
-        }
-
-        @Override
-        public @Nullable List<PropertyName> findPropertyAliases(Annotated member) {
-            return Aliases.of(member.getAnnotated(), member::hasAnnotation, PropertyName::construct);
         }
     }
 }

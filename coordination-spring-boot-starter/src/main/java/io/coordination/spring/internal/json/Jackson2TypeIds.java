@@ -83,9 +83,8 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
         if (typeSerializer == null || !ErasedTypes.canWriteId(serializer, JsonSerializer.class)) {
             return serializer;
         }
-        return typeSerializer.getTypeIdResolver() != null
-                        && ErasedTypes.isClassName(
-                                typeSerializer.getTypeIdResolver().getMechanism())
+        var resolver = typeSerializer.getTypeIdResolver();
+        return resolver != null && ErasedTypes.isClassName(resolver.getMechanism())
                 ? serializer
                 : new IdWriter(serializer, typeSerializer.forProperty(property));
     }
@@ -96,7 +95,7 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
                 && ErasedTypes.isErased(property.getMember());
     }
 
-    /** The counterpart of {@link TypeIdWriter}. */
+    /** The counterpart of the writer in {@link ErasedTypeIds}. */
     private static final class IdWriter extends JsonSerializer<Object> implements ContextualSerializer {
 
         private final JsonSerializer<Object> serializer;

@@ -38,7 +38,7 @@ public final class JsonValues {
 
     private final Mapper mapper;
     private final Supplier<Mapper> allFieldsMapper;
-    private final ClassModel model;
+    final ClassModel model;
     private final ScalarClasses scalarClasses;
 
     public JsonValues(Mapper mapper) {
@@ -46,10 +46,6 @@ public final class JsonValues {
         this.allFieldsMapper = SingletonSupplier.of(mapper::writingAllFields)::obtain;
         this.model = new ClassModel(mapper);
         this.scalarClasses = new ScalarClasses(mapper);
-    }
-
-    ClassModel model() {
-        return model;
     }
 
     // ---- types

@@ -47,27 +47,21 @@ record Notes(boolean isVerified, String scalarLetters, Set<String> omittedNames)
     }
 
     private static String compress(String letters) {
-        Deflater deflater = new Deflater();
-        try {
+        try (Deflater deflater = new Deflater()) {
             deflater.setInput(letters.getBytes(StandardCharsets.US_ASCII));
             deflater.finish();
             byte[] bytes = new byte[letters.length() + MAX_UNCOMPRESSED_LETTERS];
             return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, deflater.deflate(bytes)));
-        } finally {
-            deflater.end();
         }
     }
 
     private static String decompress(String text, int maxLength) {
-        Inflater inflater = new Inflater();
-        try {
+        try (Inflater inflater = new Inflater()) {
             inflater.setInput(Base64.getDecoder().decode(text));
             byte[] bytes = new byte[maxLength];
             return new String(bytes, 0, inflater.inflate(bytes), StandardCharsets.US_ASCII);
         } catch (DataFormatException | IllegalArgumentException damaged) {
             return "";
-        } finally {
-            inflater.end();
         }
     }
 }

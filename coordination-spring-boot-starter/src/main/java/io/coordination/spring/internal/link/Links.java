@@ -124,13 +124,9 @@ public final class Links {
 
     // Avoids resolving host names, which can be slow at startup
     private static boolean isLoopback(String host) {
-        if (host.equals("localhost")) {
-            return true;
-        }
-        boolean isLiteral = host.startsWith("[") || host.matches("[0-9.]+");
         try {
-            return isLiteral && InetAddress.getByName(host).isLoopbackAddress();
-        } catch (UnknownHostException notAnAddress) {
+            return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+        } catch (IllegalArgumentException notAnAddress) {
             return false;
         }
     }

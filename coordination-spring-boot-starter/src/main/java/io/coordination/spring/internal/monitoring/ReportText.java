@@ -18,10 +18,7 @@ public final class ReportText {
 
     /** Returns the exception class and message, truncated so that a history of failures stays small. */
     public static @Nullable String of(@Nullable Throwable failure) {
-        if (failure == null) {
-            return null;
-        }
-        return shortened(LogText.describe(failure));
+        return failure == null ? null : shortened(LogText.describe(failure));
     }
 
     public static String shortened(String text) {

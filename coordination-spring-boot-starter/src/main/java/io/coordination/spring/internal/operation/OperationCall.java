@@ -19,7 +19,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 final class OperationCall {
 
     private final OperationMethod method;
-    private final ProxyMethodInvocation invocation;
+    final ProxyMethodInvocation invocation;
 
     private volatile boolean started;
     private volatile @Nullable LockSet locks;
@@ -47,10 +47,6 @@ final class OperationCall {
     @Nullable
     LockSet locks() {
         return locks;
-    }
-
-    public ProxyMethodInvocation invocation() {
-        return invocation;
     }
 
     /**

@@ -155,7 +155,7 @@ public final class SubscriptionOperation {
 
     /** Calls the method, and returns its publisher. */
     Publisher<Object> proceed() {
-        return Publishers.invoke(call.invocation());
+        return Publishers.invoke(call.invocation);
     }
 
     /**

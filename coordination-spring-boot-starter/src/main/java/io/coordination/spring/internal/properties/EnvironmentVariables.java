@@ -32,7 +32,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 public final class EnvironmentVariables {
 
     private final List<ConfigurationPropertySource> sources = new ArrayList<>();
-    private final Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>();
+
+    /** The error messages for variables that match no entry, by property name. */
+    final Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>();
+
     private final Map<NamedSection, Map<String, Variable>> variableOnlyEntries = new EnumMap<>(NamedSection.class);
 
     /** The properties under {@code coordination} that have explicit, dotted names, as in a configuration file. */
@@ -68,11 +71,6 @@ public final class EnvironmentVariables {
     /** Returns all sources in order, with the variables under the names that a configuration file would use. */
     public List<ConfigurationPropertySource> sources() {
         return sources;
-    }
-
-    /** Returns the error messages for variables that match no entry, by property name. */
-    Map<ConfigurationPropertyName, String> problems() {
-        return problems;
     }
 
     /** Returns the entries of all sources, such as {@code coordination.locks.names.seat}. */

@@ -12,6 +12,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -55,6 +56,7 @@ final class PropertyReader extends AbstractBindHandler {
     private final Map<ConfigurationPropertyName, String> problems;
     private final PlaceholdersResolver placeholders;
     private final ConfigurationPropertySource defaults;
+    private final ListableBeanFactory beans;
     private final NoUnboundElementsBindHandler unboundElementsHandler =
             new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
@@ -77,11 +79,13 @@ final class PropertyReader extends AbstractBindHandler {
             BindHandler parent,
             Map<ConfigurationPropertyName, String> problems,
             PlaceholdersResolver placeholders,
-            ConfigurationPropertySource defaults) {
+            ConfigurationPropertySource defaults,
+            ListableBeanFactory beans) {
         super(parent);
         this.problems = problems;
         this.placeholders = placeholders;
         this.defaults = defaults;
+        this.beans = beans;
     }
 
     @Override
@@ -124,7 +128,21 @@ final class PropertyReader extends AbstractBindHandler {
         if (context.getDepth() > 0 && PropertyValues.isSection(typeOf(target))) {
             warnOfIgnoredValue(name, context);
         }
-        return super.onSuccess(name, target, context, result);
+        return resolveAutomaticStore(super.onSuccess(name, target, context, result));
+    }
+
+    /**
+     * Binds {@code coordination.store=auto} as the database or Redis that the auto-configuration has chosen, so that
+     * the instance behaves as if that store were named. The value stays {@code auto} if neither was chosen.
+     */
+    private @Nullable Object resolveAutomaticStore(@Nullable Object value) {
+        if (value != Store.AUTO) {
+            return value;
+        }
+        if (beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
+            return Store.JDBC;
+        }
+        return beans.containsBeanDefinition("coordinationRedisLeaseStore") ? Store.REDIS : value;
     }
 
     /** Spring Boot ignores the value of a section if any source, such as the defaults v2, has a property under it. */
@@ -168,7 +186,7 @@ final class PropertyReader extends AbstractBindHandler {
             return super.onFailure(name, target, context, error);
         } else if (error instanceof EmptyValueException) {
             checkEmptyStore(name, target, context);
-            return defaultOf(name, target);
+            return resolveAutomaticStore(defaultOf(name, target));
         }
         markAsBound(name, target, context);
         ConfigurationProperty property = find(name, context);

@@ -101,7 +101,7 @@ public record StrictBindHandlerAdvisor(ConfigurableEnvironment environment, List
 
     private Object bind(Bindable<?> target, Iterable<ConfigurationPropertySource> sources, BindHandler parent) {
         EnvironmentVariables variables = new EnvironmentVariables(sources);
-        Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>(variables.problems());
+        Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>(variables.problems);
         PlaceholdersResolver placeholdersResolver = placeholdersResolver(sources);
         FormattingConversionService applicationConverters = new FormattingConversionService();
         ApplicationConversionService.addBeans(applicationConverters, beans, ConfigurationPropertiesBinding.VALUE);
@@ -112,7 +112,8 @@ public record StrictBindHandlerAdvisor(ConfigurableEnvironment environment, List
                 new ValidationBindHandler(parent, new ProblemReporter(problems)),
                 problems,
                 placeholdersResolver,
-                defaults);
+                defaults,
+                beans);
         return new Binder(
                         allSources,
                         placeholdersResolver,
@@ -120,7 +121,7 @@ public record StrictBindHandlerAdvisor(ConfigurableEnvironment environment, List
                         null,
                         null,
                         null)
-                .bindOrCreate(PropertyNames.ROOT, target, new AutomaticStore(handler, beans));
+                .bindOrCreate(PropertyNames.ROOT, target, handler);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.json;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.annotation.JsonTypeIdResolver;
 import com.fasterxml.jackson.databind.annotation.JsonTypeResolver;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -23,11 +24,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets Jackson 2 find the subtypes of a sealed type, as Jackson 3 does, and deduce subtypes in the same way as
- * {@link DeducedTypes}.
+ * {@link DeducedTypes}. It also adds the {@link Aliases}.
  */
-final class Jackson2Subtypes extends NopAnnotationIntrospector {
+final class Jackson2Introspector extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;
+
+    @Override
+    public void findEnumAliases(MapperConfig<?> config, AnnotatedClass type, Enum<?>[] constants, String[][] aliases) {
+        Aliases.addTo(aliases, constants);
+    }
+
+    @Override
+    public @Nullable List<PropertyName> findPropertyAliases(Annotated member) {
+        return Aliases.of(member.getAnnotated(), member::hasAnnotation, PropertyName::construct);
+    }
 
     @Override
     public @Nullable List<NamedType> findSubtypes(Annotated annotated) {
