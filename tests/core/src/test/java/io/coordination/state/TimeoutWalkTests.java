@@ -37,7 +37,7 @@ class TimeoutWalkTests {
                 new Mutation(
                         "a timeout of an earlier stay is not dropped",
                         "a timeout fails without a conflict",
-                        Mutant.of(StateTimeouts.class, "stay.transition().equals(timeout.entry())", "stay != null")),
+                        Mutant.of(StateTimeouts.class, "current.transition().equals(timeout.entry())", "current != null")),
                 new Mutation(
                         "a timeout is repeated from the new state",
                         "a timeout commits after its state was left",
@@ -62,6 +62,6 @@ class TimeoutWalkTests {
                 new Mutation(
                         "leaving a state cancels nothing",
                         "a timer outlives its state",
-                        Mutant.of(StateTimeouts.class, "isNewStay && Stamps.hasBegun(last)", "$0 && key == null")));
+                        Mutant.of(StateTimeouts.class, "isEntered && Stamps.hasBegun(last)", "$0 && key == null")));
     }
 }

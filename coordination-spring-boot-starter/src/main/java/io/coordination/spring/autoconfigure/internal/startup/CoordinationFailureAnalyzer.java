@@ -25,33 +25,36 @@ public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<T
                     "Fix the problem described above. See the property " + setup.getName() + ".",
                     setup);
         }
+        if (cause == null) {
+            return null;
+        }
+        String problem = String.valueOf(cause.getMessage());
         return switch (cause) {
             case LinkException _ ->
                 new FailureAnalysis(
-                        String.valueOf(cause.getMessage()),
+                        problem,
                         "Fix the problem described above. With a database or Redis,"
                                 + " coordination.peers.enabled=false starts the application without links."
                                 + " It then shares locks, but no messages.",
                         cause);
             case DataDirectoryException _,
                     MissingStore.MissingStoreException _,
-                    BootVersionCheck.UnsupportedBootException _ ->
-                new FailureAnalysis(String.valueOf(cause.getMessage()), null, cause);
+                    BootVersionCheck.UnsupportedBootException _ -> new FailureAnalysis(problem, null, cause);
             case SeveralLeaseStoresException _ ->
                 new FailureAnalysis(
-                        String.valueOf(cause.getMessage()),
+                        problem,
                         "Remove all but one of these beans, or mark the one to use with @Primary."
                                 + " Two stores would each grant the same lock.",
                         cause);
             case InvalidAnnotationException _ ->
                 new FailureAnalysis(
-                        String.valueOf(cause.getMessage()),
+                        problem,
                         "Change the annotations, or the settings under coordination, as described for each"
                                 + " problem. A method that Spring cannot intercept can acquire its lock or run its"
                                 + " operation programmatically: DistributedLockManager.run(...),"
                                 + " AtomicOperationExecutor.execute(...).",
                         cause);
-            case null, default -> null;
+            default -> null;
         };
     }
 
