@@ -78,10 +78,7 @@ public final class DbScheduler<T> {
         SchedulerBuilder builder =
                 Scheduler.create(dataSource, task).threads(threads).pollingInterval(pollingInterval);
         // On MariaDB, db-scheduler refuses its faster strategy
-        scheduler = (isMariaDb
-                        ? builder.pollUsingFetchAndLockOnExecute(1.0, 4.0)
-                        : builder.pollUsingLockAndFetch(1.0, 4.0))
-                .build();
+        scheduler = (isMariaDb ? builder.pollUsingFetch(1.0, 4.0) : builder.pollUsingLockAndFetch(1.0, 4.0)).build();
 
         scheduler.start();
     }

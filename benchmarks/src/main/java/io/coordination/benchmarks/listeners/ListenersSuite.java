@@ -127,7 +127,7 @@ public final class ListenersSuite {
                         + " repeated after a crash. Its backlog is held in memory.",
                 "db-scheduler " + Machine.version(Scheduler.class)
                         + " uses `pollUsingLockAndFetch(1.0, 4.0)`, and on MariaDB, which it supports only so,"
-                        + " `pollUsingFetchAndLockOnExecute(1.0, 4.0)`."
+                        + " `pollUsingFetch(1.0, 4.0)`."
                         + " The publisher schedules a task in its transaction, and calls"
                         + " `triggerCheckForDueExecutions` after the commit."
                         + " The task deletes its row in the handler's transaction.",

@@ -74,7 +74,8 @@ final class Shop {
                 List<Long> ids = LongStream.range(first, first + ordersPerPublisher)
                         .boxed()
                         .toList();
-                jdbc.batchUpdate(INSERT_ORDER, ids, ordersPerPublisher, (statement, id) -> statement.setLong(1, id));
+                jdbc.batchUpdate(
+                        INSERT_ORDER, ids.stream().map(id -> new Object[] {id}).toList());
                 ids.forEach(id -> delivery.publish(new Order(id, keyOfOrder.applyAsLong(id))));
             } finally {
                 allWritten.arriveAndAwaitAdvance();

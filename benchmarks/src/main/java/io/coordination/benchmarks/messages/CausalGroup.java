@@ -33,7 +33,7 @@ final class CausalGroup implements Group {
             return bytes;
         }
 
-        /** Reads in place, like the JSON codec. A JGroups receiver also gets a range of an array. */
+        // Reads in place, like the JSON codec. A JGroups receiver also gets a range of an array.
         @Override
         public Object read(byte[] array, int offset, int length, Type type) throws Exception {
             return type == ByteBuffer.class

@@ -37,7 +37,10 @@ class TimeoutWalkTests {
                 new Mutation(
                         "a timeout of an earlier stay is not dropped",
                         "a timeout fails without a conflict",
-                        Mutant.of(StateTimeouts.class, "current.transition().equals(timeout.entry())", "current != null")),
+                        Mutant.of(
+                                StateTimeouts.class,
+                                "current.transition().equals(timeout.entry())",
+                                "current != null")),
                 new Mutation(
                         "a timeout is repeated from the new state",
                         "a timeout commits after its state was left",

@@ -244,7 +244,7 @@ final class Model implements Interpreter.Features {
                 onOutcome.accept(!isLost);
             }
 
-            /** The JDBC manager commits even if a callback has marked the transaction, and then reports a rollback. */
+            // The JDBC manager commits even if a callback has marked the transaction, and then reports a rollback
             @Override
             public void afterCompletion(int status) {
                 onOutcome.accept(!isLost
