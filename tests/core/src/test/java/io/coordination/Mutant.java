@@ -139,7 +139,7 @@ public record Mutant(List<Edit> edits) {
             }
         };
         StringWriter errors = new StringWriter();
-        List<String> options = List.of("-proc:none", "-source", "17", "-target", "17");
+        List<String> options = List.of("-proc:none");
         if (!COMPILER.getTask(errors, output, null, options, null, List.of(input))
                 .call()) {
             throw new IllegalStateException("The mutant of " + type.getName() + " does not compile: " + errors);

@@ -105,6 +105,8 @@ final class BoxOffices implements AutoCloseable {
                         "server.address=localhost",
                         "management.endpoints.web.exposure.include=coordination,coordinationpage,deadletters,health,lockrelease"
                                 + ",pausejob,pauselistener,retirelistener,runjob,stuckoperations",
+                        // Spring Boot 4.2 turns these timers off for all observations
+                        "management.metrics.observations.include-active-long-task-timer=true",
                         "management.endpoint.health.show-details=always",
                         "management.endpoint.lockrelease.access=unrestricted",
                         "management.endpoint.deadletters.access=unrestricted",
