@@ -19,6 +19,7 @@ final class ExampleClass extends SimpleJavaFileObject {
             import java.util.*;
             import java.util.concurrent.locks.*;
             import org.springframework.beans.factory.*;
+            import org.springframework.beans.factory.annotation.*;
             import org.springframework.context.annotation.*;
             import org.springframework.context.event.EventListener;
             import org.springframework.core.annotation.AliasFor;

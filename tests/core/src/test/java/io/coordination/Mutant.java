@@ -29,7 +29,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 /**
  * A mutant, as in mutation testing: a version of the core module with a fault injected into its source. While it runs,
  * it replaces the original classes for all threads of this JVM. An edit may change method bodies, but must not add or
- * remove a field, a method or a lambda.
+ * remove a field, a method or a lambda. The compiler removes the lambdas behind a constant {@code false}.
  */
 public record Mutant(List<Edit> edits) {
 

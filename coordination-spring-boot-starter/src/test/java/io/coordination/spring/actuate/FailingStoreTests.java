@@ -92,11 +92,12 @@ class FailingStoreTests {
         JsonNode problem = JsonMapper.shared().valueToTree(page.overview(null)).at("/problems/0");
 
         assertThat(problem.path("id").asString()).startsWith("store ");
+        // The rest of the remedy changes once the page has merged other failed calls into this problem
+        String remedy = "Check the server and the connection pool.";
+        assertThat(problem.path("remedy").asString()).startsWith(remedy);
         assertThat(coordinationHealthIndicator.health().getDetails().get("problems"))
                 .asString()
-                .contains(
-                        problem.path("sentence").asString(),
-                        problem.path("remedy").asString());
+                .contains(problem.path("sentence").asString(), remedy);
         assertThat(coordinationHealthIndicator.health().getDetails().get("storeProblem"))
                 .asString()
                 .matches("[\\w.$]+");

@@ -39,7 +39,7 @@ class LinkSecurityMutationTests {
                         tests -> tests.storeReaderCannotImpersonateInstance(false)),
                 mutation(
                         "a forged frame",
-                        Mutant.of(loadClass("channel.TlsCipher"), "&& !hasDecryptedData", ""),
+                        Mutant.of(loadClass("channel.TlsCipher"), "when !hasDecryptedData", ""),
                         tests -> tests.forgedFrameOnlyBreaksTheLink(new Frame.Refused("gone"))),
                 mutation(
                         "a dead instance",

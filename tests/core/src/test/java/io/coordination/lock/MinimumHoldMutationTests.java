@@ -28,7 +28,7 @@ class MinimumHoldMutationTests {
         return Stream.of(
                 mutation(
                         "the hold is not written",
-                        Mutant.of(LeaseHandle.class, "!minimumHold.isZero()", "false"),
+                        Mutant.of(LeaseHandle.class, "!minimumHold.isZero()", "minimumHold.isNegative()"),
                         MinimumHoldTests::holdOutlivesHolderThatCrashesDuringWork,
                         "kept after a crash"),
                 mutation(

@@ -181,7 +181,7 @@ final class OperationMutations {
                 new Mutation(
                         "the rollback runs in the caller's transaction",
                         "a rollback runs in the transaction.*",
-                        Mutant.of(OperationRun.class, "if (isInTransaction &&", "if (false &&")),
+                        Mutant.of(OperationRun.class, "if (isInTransaction &&", "$0 !isInTransaction &&")),
                 new Mutation(
                         "a success still counts after its transaction is rolled back",
                         ".*was not undone",
