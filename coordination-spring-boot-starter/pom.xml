@@ -30,6 +30,19 @@
         <kotlin.compile.phase>process-sources</kotlin.compile.phase>
     </properties>
 
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <!-- That of Spring Boot 3.5. Code that is compiled against 1.11 calls methods that older versions lack. -->
+                <groupId>org.jetbrains.kotlinx</groupId>
+                <artifactId>kotlinx-coroutines-bom</artifactId>
+                <version>${oldest-coroutines.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>io.coordination</groupId>

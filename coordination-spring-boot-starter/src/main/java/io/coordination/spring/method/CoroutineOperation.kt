@@ -58,6 +58,10 @@ internal class CoroutineOperation(
                 withContext(NonCancellable) { subscription.whenSucceededOrRolledBack().await() }
             }
         }
+        if (subscription.result.isCancelled) {
+            // await() would wrap this exception, such as that of withTimeout, in a plain CancellationException
+            throw subscription.result.handle { _, failure -> failure }.join()
+        }
         return subscription.result.await() ?: method.result().skippedResult()
     }
 

@@ -95,7 +95,9 @@ class LinkageTests {
         return type.getAccessesFromSelf().stream()
                 .map(JavaAccess::getTarget)
                 .filter(member -> isLibraryType(member.getOwner())
-                        && member.resolveMember().isEmpty())
+                        && member.resolveMember().isEmpty()
+                        // The compiler names an interface as the owner of these methods of Object
+                        && !member.getName().matches("getClass|equals|hashCode|toString"))
                 .map(member -> member.getOwner().getName() + "." + member.getName());
     }
 
