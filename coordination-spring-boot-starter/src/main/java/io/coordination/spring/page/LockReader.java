@@ -69,7 +69,8 @@ record LockReader(
     /** Returns the application's most recent leases, newest first. */
     Stream<Snapshot.EndedLock> endedLocks() {
         return history.newestFirst().stream()
-                .filter(lease -> !isInternal(lease.resource().name()))
+                .filter(lease ->
+                        lease.loss() != null || !isInternal(lease.resource().name()))
                 .map(lease -> new Snapshot.EndedLock(
                         node,
                         lease.resource().name(),

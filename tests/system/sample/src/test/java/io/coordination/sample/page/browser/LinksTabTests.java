@@ -48,6 +48,11 @@ class LinksTabTests {
         page.click("#cut");
 
         awaitAllConnected(page);
+        // The dashboard counts the lost lease of the leader as a failure, so it also lists it
+        assertThat(cluster.get(cutOff, "/actuator/coordinationpage?search=is:failed")
+                        .at("/found/endedLocks")
+                        .valueStream())
+                .anyMatch(lease -> lease.path("name").asString().equals("leader"));
 
         // A short cut ends by itself
         new BoxOfficeApi(http).post("/api/links/" + cutOff + "/cut?seconds=1");
