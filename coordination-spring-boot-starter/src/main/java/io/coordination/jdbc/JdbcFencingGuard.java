@@ -134,7 +134,8 @@ public final class JdbcFencingGuard implements Fence {
     }
 
     /**
-     * {@inheritDoc} Runs in a new transaction, which waits up to 5 s for transactions that have checked the resource.
+     * Rejects this token and all lower ones from now on. Runs in a new transaction, which waits up to 5 s for
+     * transactions that have checked the resource.
      *
      * @throws DataAccessException if those transactions do not end in time, or the database does not respond
      */

@@ -40,7 +40,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
     }
 
     /**
-     * {@inheritDoc}
+     * Writes the value as JSON.
      *
      * @throws tools.jackson.core.JacksonException if the value cannot be written as JSON
      */
@@ -57,7 +57,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
     }
 
     /**
-     * {@inheritDoc}
+     * Reads JSON as the given type.
      *
      * @throws tools.jackson.core.JacksonException if the bytes are not valid JSON for this type
      */
@@ -71,7 +71,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
         return delegate.read(array, offset, length, type);
     }
 
-    /** {@inheritDoc} Two types can be distinguished if each has a property that the other lacks. */
+    /** Recognizes payloads of the other type, provided that each type has a property that the other lacks. */
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return delegate.otherKind(declared, other);

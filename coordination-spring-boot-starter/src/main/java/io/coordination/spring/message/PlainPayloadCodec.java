@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlainPayloadCodec implements PayloadCodec {
 
     /**
-     * {@inheritDoc}
+     * Encodes a string as UTF-8, or copies an array.
      *
      * @throws IllegalArgumentException if the value is neither a {@code String} nor a {@code byte[]}
      */
@@ -41,7 +41,7 @@ public final class PlainPayloadCodec implements PayloadCodec {
     }
 
     /**
-     * {@inheritDoc}
+     * Decodes the bytes as UTF-8, or copies them.
      *
      * @throws IllegalArgumentException if this type is neither {@code String} nor {@code byte[]}
      */
