@@ -3,7 +3,7 @@
 # This file was checked against the Compose schema, but its containers were never started. With an empty database, two instances may
 # create the same table at once. One of them then fails, and is restarted.
 x-instance: &instance
-  image: eclipse-temurin:17-jre
+  image: eclipse-temurin:25-jre
   volumes:
     - ../../sample-app/target/sample-app-0.7.0.jar:/box-office.jar:ro
   depends_on:
