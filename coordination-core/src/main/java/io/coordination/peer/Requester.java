@@ -85,11 +85,8 @@ final class Requester {
         requestSender.clock.observe(response.standing().floor());
         Claim claim = claims.get(response.resource());
         if (claim == null) {
-            switch (response) {
-                case Grant _, Wanted _ ->
-                    requestSender.send(
-                            from.nodeId(), new Free(response.resource(), requestSender.nextStamp(now), null));
-                default -> {}
+            if (response instanceof Grant || response instanceof Wanted) {
+                requestSender.send(from.nodeId(), new Free(response.resource(), requestSender.nextStamp(now), null));
             }
             return;
         }
