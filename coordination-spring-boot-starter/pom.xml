@@ -22,8 +22,8 @@
     </licenses>
 
     <properties>
-        <!-- One JVM works while the other waits. Each further one would load Spring and start the servers again. -->
-        <test.processes>2</test.processes>
+        <!-- Tests often wait for servers and leases. Each further JVM would load Spring and start the servers again. -->
+        <test.processes>3</test.processes>
         <!-- The tests of stomp and spring wait most, so they run first, beside the simulations -->
         <surefire.runOrder>reversealphabetical</surefire.runOrder>
         <!-- "none" reuses the classes of an earlier build; see scripts/test -->
@@ -608,8 +608,6 @@
             <properties>
                 <!-- "true" only builds this module, for the system tests of the modules that depend on it -->
                 <test.skip-starter>false</test.skip-starter>
-                <!-- Much of the time is spent waiting for outages and leases -->
-                <test.processes>3</test.processes>
             </properties>
             <dependencies>
                 <dependency>

@@ -18,6 +18,8 @@
         <!-- Verified, as a changed supertype would fail a released program there -->
         <test.bytecode />
         <test.processes>2</test.processes>
+        <!-- The two longest tests start first -->
+        <surefire.runOrder>reversealphabetical</surefire.runOrder>
     </properties>
 
     <dependencies>

@@ -218,7 +218,7 @@ final class JobMutations {
                                         JobStateMachine.class,
                                         "timetable.isEmpty() || state.isPaused()",
                                         "timetable.isEmpty()"))
-                        .foundBySeed(122),
+                        .foundBySeed(188),
                 new Mutation(
                         "a resume leaves the cursors as they are",
                         "a tick of a pause is caught up",

@@ -66,9 +66,11 @@ class PermitWalkTests {
                         ".*longer lease.*",
                         Mutant.of(PermitQueue.class, "caller.options.lease().equals(lease)", "true")),
                 new Mutation(
-                        "a waiter keeps the ticket that a search has displaced",
-                        ".*used again",
-                        Mutant.of(ResourceLock.class, "waiters.queue.element().ticket = tickets.next(now);", "")),
+                                "a waiter keeps the ticket that a search has displaced",
+                                ".*used again",
+                                Mutant.of(
+                                        ResourceLock.class, "waiters.queue.element().ticket = tickets.next(now);", ""))
+                        .foundBySeed(302),
                 new Mutation(
                         "the last caller is served first",
                         "a later caller.*|.*used again",

@@ -45,8 +45,7 @@ import org.springframework.boot.logging.LoggingSystem;
 @Tag("integration")
 class GeneratedProgramsTests {
 
-    private static final long FIRST_SEED = Long.getLong("programs.first", 0);
-    private static final int COUNT = Integer.getInteger("programs.count", Databases.areReduced() ? 200 : 500);
+    private static final int COUNT = Integer.getInteger("programs.count", Databases.areReduced() ? 200 : 250);
 
     /** Log levels belong to the JVM, and later tests read their warnings. */
     @AfterEach
@@ -84,7 +83,10 @@ class GeneratedProgramsTests {
                     assertAgrees(comparison, "With " + access + ", a rare program", program);
                 }
             }
-            for (long seed = FIRST_SEED; seed < FIRST_SEED + COUNT; seed++) {
+            // Each database and access has its own seeds, so that a build tries more different programs
+            long range = server.ordinal() * 2L + (access == Access.JDBC ? 0 : 1);
+            long firstSeed = Long.getLong("programs.first", range * COUNT);
+            for (long seed = firstSeed; seed < firstSeed + COUNT; seed++) {
                 assertAgrees(
                         comparison,
                         "With " + access + ", the program of seed " + seed,
