@@ -84,7 +84,7 @@ class GeneratedProgramsTests {
                 }
             }
             // Each database and access has its own seeds, so that a build tries more different programs
-            long range = server.ordinal() * 2L + (access == Access.JDBC ? 0 : 1);
+            long range = List.of(Server.values()).indexOf(server) * 2L + (access == Access.JDBC ? 0 : 1);
             long firstSeed = Long.getLong("programs.first", range * COUNT);
             for (long seed = firstSeed; seed < firstSeed + COUNT; seed++) {
                 assertAgrees(
