@@ -21,6 +21,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -111,6 +113,12 @@ public record Database(Connections connections, Duration timeout, Explainer expl
         return call(session -> Objects.requireNonNull(new TransactionTemplate(
                         new DataSourceTransactionManager(Objects.requireNonNull(session.getDataSource())))
                 .execute(status -> {
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void afterCompletion(int outcome) {
+                            ReplayCheck.closeIfStillOpen(session.connection());
+                        }
+                    });
                     ReplayCheck replay = ReplayCheck.start(session);
                     T result = statements.apply(session);
                     replay.requireSameSession(session);

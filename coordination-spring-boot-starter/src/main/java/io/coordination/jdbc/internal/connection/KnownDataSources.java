@@ -90,7 +90,7 @@ public final class KnownDataSources {
     }
 
     /** Whether the data source is itself a pool or a driver of a known kind, rather than a wrapper. */
-    static boolean isKnown(DataSource dataSource) {
+    public static boolean isKnown(DataSource dataSource) {
         return findKind(dataSource) != null;
     }
 

@@ -1,6 +1,7 @@
 package io.coordination.jdbc.internal.connection;
 
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.Dialect.TemporarySetting;
 import io.coordination.jdbc.internal.dialect.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -56,17 +57,17 @@ public final class Statements {
             Session jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         statements.replay = ReplayCheck.start(jdbc);
-        List<String> idleLimit = statements.dialect.idleLimitStatements(jdbc);
+        List<TemporarySetting> temporary = statements.dialect.temporarySettings(jdbc);
         try {
-            idleLimit.stream().limit(1).forEach(sql -> statements.execute(new Sql(sql)));
+            temporary.forEach(setting -> statements.execute(new Sql(setting.set())));
             begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
             T result = body.apply(statements);
             statements.commit();
-            idleLimit.stream().skip(1).forEach(sql -> statements.execute(new Sql(sql)));
+            temporary.forEach(setting -> statements.execute(new Sql(setting.reset())));
             statements.send();
             return result;
         } catch (RuntimeException | Error failure) {
-            rollBack(jdbc, failure);
+            rollBack(jdbc, temporary, failure);
             throw failure;
         }
     }
@@ -81,11 +82,13 @@ public final class Statements {
         }
     }
 
-    private static void rollBack(Session jdbc, Throwable cause) {
+    private static void rollBack(Session jdbc, List<TemporarySetting> temporary, Throwable cause) {
         try {
             jdbc.execute("rollback");
-            jdbc.dialect().idleLimitStatements(jdbc).stream().skip(1).forEach(jdbc::execute);
+            temporary.forEach(setting -> jdbc.execute(setting.reset()));
         } catch (DataAccessException failure) {
+            // The next user of the connection must not inherit the settings
+            Timeouts.abort(temporary.isEmpty() ? null : jdbc.connection());
             cause.addSuppressed(failure);
         }
     }
@@ -185,7 +188,7 @@ public final class Statements {
         try {
             sendPending();
         } catch (RuntimeException | Error failure) {
-            rollBack(jdbc, failure);
+            rollBack(jdbc, List.of(), failure);
             throw failure;
         }
     }

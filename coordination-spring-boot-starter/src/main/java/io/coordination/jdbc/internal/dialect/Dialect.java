@@ -236,8 +236,11 @@ public sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect
         return List.of("begin");
     }
 
-    /** Returns the statements before and after a transaction that limit its idle time, or none if nothing is needed. */
-    default List<String> idleLimitStatements(JdbcOperations jdbc) {
+    /** The statements that change a setting of the session before a transaction, and restore it afterwards. */
+    record TemporarySetting(String set, String reset) {}
+
+    /** Returns the settings for one of the starter's own transactions, on a connection in auto-commit mode. */
+    default List<TemporarySetting> temporarySettings(JdbcOperations jdbc) {
         return List.of();
     }
 

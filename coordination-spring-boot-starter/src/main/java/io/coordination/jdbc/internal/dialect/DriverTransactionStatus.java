@@ -30,6 +30,9 @@ public enum DriverTransactionStatus {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
+    /** {@code ConnectionState.STATE_AUTOCOMMIT} of MariaDB's driver. */
+    private static final int AUTO_COMMIT_IS_SET = 8;
+
     /** Wraps the connections of a Druid pool that has filters. */
     private static final @Nullable Class<?> DRUID_PROXY_TYPE =
             findClass("com.alibaba.druid.proxy.jdbc.ConnectionProxyImpl");
@@ -67,6 +70,25 @@ public enum DriverTransactionStatus {
     static @Nullable Boolean isAborted(Connection connection) throws SQLException {
         String status = read(connection);
         return status == null ? null : status.equals("FAILED");
+    }
+
+    /**
+     * Makes MariaDB's driver keep the auto-commit mode when it reconnects. It forgets to if it has already reconnected
+     * within {@code setAutoCommit}, and would then commit each statement of the transaction.
+     *
+     * @return an object that each reconnect replaces, or null for another driver
+     */
+    public static @Nullable Object keepAutoCommitMode(Connection connection) {
+        try {
+            if (MARIADB.type != null && connection.isWrapperFor(MARIADB.type)) {
+                Object context = MARIADB.type.getMethod("getContext").invoke(connection.unwrap(MARIADB.type));
+                context.getClass().getMethod("addStateFlag", int.class).invoke(context, AUTO_COMMIT_IS_SET);
+                return context;
+            }
+        } catch (SQLException | ReflectiveOperationException | RuntimeException closedOrIncompatible) {
+            log.debug("Cannot make the driver keep its auto-commit mode", closedOrIncompatible);
+        }
+        return null;
     }
 
     /** Returns the driver's own connection, or the given one if the driver is unknown. */

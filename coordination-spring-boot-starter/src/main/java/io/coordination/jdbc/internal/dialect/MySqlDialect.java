@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -179,11 +180,18 @@ public record MySqlDialect() implements Dialect {
         return List.of("set transaction isolation level read committed", "begin");
     }
 
-    /** Without this, the rows of an instance that is cut off would stay locked on MySQL for the whole {@code wait_timeout}. */
     @Override
-    public List<String> idleLimitStatements(JdbcOperations jdbc) {
-        boolean isDedicated = DEDICATED.containsKey(jdbc.execute(DriverTransactionStatus::unwrap));
-        return isDedicated && !isMariaDb(jdbc) ? List.of("set session wait_timeout = 5", IDLE_TIMEOUTS) : List.of();
+    public List<TemporarySetting> temporarySettings(JdbcOperations jdbc) {
+        List<TemporarySetting> settings = new ArrayList<>();
+        // The rows of an instance that is cut off would stay locked on MySQL for the whole wait_timeout
+        if (DEDICATED.containsKey(jdbc.execute(DriverTransactionStatus::unwrap)) && !isMariaDb(jdbc)) {
+            settings.add(new TemporarySetting("set session wait_timeout = 5", IDLE_TIMEOUTS));
+        }
+        // A second replay omits the statement that began the transaction
+        if (Objects.requireNonNull(jdbc.execute(this::sessionQueryIfReplaying)).isPresent()) {
+            settings.add(new TemporarySetting("set autocommit = 0", "set autocommit = 1"));
+        }
+        return settings;
     }
 
     @Override

@@ -49,6 +49,7 @@ final class RollbackWatch {
         if (marker == null && connection != null && !isInSavepoint() && connection.needsMarker()) {
             Supplier<TransactionState> check = connection.leaveMarker();
             marker = check == null ? null : new Marker(false, check);
+            connection.afterMarker();
         }
     }
 
@@ -60,6 +61,7 @@ final class RollbackWatch {
                     () -> isRowStored.getAsBoolean()
                             ? TransactionState.MAY_HAVE_COMMITTED
                             : TransactionState.ROLLED_BACK);
+            connection.afterMarker();
             savepointsAfterMarker.clear();
         }
     }

@@ -122,6 +122,9 @@ public final class ThreadTransaction {
         ThreadTransaction transaction = new ThreadTransaction(status);
         TransactionSynchronizationManager.registerSynchronization(transaction.new Lifecycle());
         INNERMOST.set(transaction);
+        if (transaction.connection != null) {
+            transaction.connection.afterBegin();
+        }
         return transaction;
     }
 
@@ -558,6 +561,9 @@ public final class ThreadTransaction {
         @Override
         public void afterCompletion(int completionStatus) {
             isEndConfirmed |= completionStatus != STATUS_UNKNOWN;
+            if (completionStatus != STATUS_COMMITTED && connection != null) {
+                connection.afterRollback();
+            }
             // A JDBC manager commits a transaction that a callback has marked for rollback, but reports a rollback
             if (completionStatus == STATUS_ROLLED_BACK
                     && commit.isAwaitingResult()

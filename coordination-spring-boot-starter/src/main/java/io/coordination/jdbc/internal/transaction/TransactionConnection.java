@@ -1,6 +1,8 @@
 package io.coordination.jdbc.internal.transaction;
 
 import io.coordination.jdbc.internal.connection.ConnectionWork;
+import io.coordination.jdbc.internal.connection.KnownDataSources;
+import io.coordination.jdbc.internal.connection.ReplayCheck;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.DriverTransactionStatus;
@@ -10,6 +12,7 @@ import io.coordination.jdbc.internal.dialect.TransactionState;
 import io.coordination.runtime.internal.WarningLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.ResourceHolderSynchronization;
@@ -40,6 +44,9 @@ public final class TransactionConnection {
     private final ConnectionHolder holder;
     private final @Nullable HibernateTransaction hibernate;
     private final long createdAt = System.nanoTime();
+
+    /** Null unless the driver is MariaDB's. */
+    private @Nullable Object firstSession;
 
     private @Nullable RollbackBehavior behavior;
 
@@ -184,6 +191,7 @@ public final class TransactionConnection {
             }
             try {
                 behavior = RollbackBehavior.of(get());
+                firstSession = firstSession == null ? DriverTransactionStatus.keepAutoCommitMode(get()) : firstSession;
             } catch (SQLException closed) {
                 // The transaction's next statement or its commit reports this
                 return RollbackBehavior.UNKNOWN;
@@ -241,6 +249,36 @@ public final class TransactionConnection {
             onFailure(failure);
             throw Session.on(get(), jdbc -> jdbc.translateException("Completing the transaction", null, failure));
         }
+    }
+
+    // ---- a driver that replays: see ReplayCheck
+
+    /** A wrapper of the pool might connect too early, so its connection is not inspected until a feature needs it. */
+    void afterBegin() {
+        DataSource pool = dataSource();
+        if (pool != null && KnownDataSources.isKnown(pool) && isHeld()) {
+            firstSession = DriverTransactionStatus.keepAutoCommitMode(get());
+        }
+    }
+
+    /** A marker that was left after a replay does not prove that the earlier statements are still there. */
+    void afterMarker() {
+        if (firstSession != null && !firstSession.equals(DriverTransactionStatus.keepAutoCommitMode(get()))) {
+            loss = new SQLTransientConnectionException("The driver has reconnected during the transaction.");
+        }
+    }
+
+    void afterRollback() {
+        if (firstSession != null && isHeld()) {
+            ReplayCheck.closeIfStillOpen(get());
+        }
+    }
+
+    /** JPA may take its connection late, and return it early. */
+    private boolean isHeld() {
+        return hibernate == null
+                ? holder.getConnectionHandle() instanceof SimpleConnectionHandle
+                : hibernate.isConnected();
     }
 
     // ---- transactions without a known connection

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.TransactionAbortedException;
+import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.Database.Explainer;
+import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.spring.internal.transaction.DatabaseRelay.Loss;
 import io.coordination.spring.internal.transaction.FeatureCalls.Call;
@@ -17,14 +20,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,8 +42,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.NestedRuntimeException;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A lost request or reply changes no result, even if the driver reconnects or replays. */
@@ -53,6 +61,9 @@ class LostConnectionTests {
     private static final int MAX_OCCURRENCES = 3;
 
     private static final int MAX_RUNS = 200;
+
+    /** The bytes before the text of a query to MariaDB. */
+    private static final int HEADER_LENGTH = 5;
 
     /** @param cut null if the run has sent only requests that earlier runs have lost */
     private record Run(
@@ -193,6 +204,81 @@ class LostConnectionTests {
                     && !shop.hasRow("coordination_outbox_delivery"));
             assertThat(shop.hasRow("card where visits > 0 and id = ?", first)).isFalse();
         });
+    }
+
+    /** After a replay, the driver has forgotten the statements before it. After the first loss here, also its mode. */
+    @ParameterizedTest
+    @EnumSource
+    void severalLossesCommitNoPartOfATransaction(Access access) {
+        withShop(Server.MARIADB, access, "sequential://HOST", "&transactionReplay=true", (relay, shop) -> {
+            FeatureCalls features = new FeatureCalls(shop);
+            BiConsumer<String, List<String>> check = (name, statements) -> {
+                Call call = features.list().stream()
+                        .filter(known -> known.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+                long id = features.createAccounts();
+                Queue<String> remaining = loseInTurn(relay, statements);
+                Run run = new Run(
+                        call,
+                        id,
+                        statements.toString(),
+                        catchThrowable(() -> call.run().accept(id)));
+                Shop.await(() -> remaining.isEmpty() && !shop.hasRow("coordination_outbox_log"));
+                assertThat(run).matches(Run::isRight);
+            };
+
+            check.accept("message to an exactlyOnce listener", List.of("update card", "rollback"));
+            check.accept(
+                    "message to an exactlyOnce listener",
+                    List.of("set autocommit=0", "show session status", "update card"));
+            check.accept("message", List.of("savepoint", "show session status"));
+            check.accept("message", List.of("set autocommit=0", "update account", "savepoint"));
+            check.accept("durable message", List.of("insert into `", "update account"));
+        });
+    }
+
+    /** The second replay fails, because its savepoint is missing, and the driver then omits the rollback. */
+    @Test
+    void severalLossesCommitNoPartOfAnOwnTransaction() {
+        withShop(Server.MARIADB, Access.JDBC, "sequential://HOST", "&transactionReplay=true", (relay, shop) -> {
+            Database database = Database.of(shop.bean(DataSource.class), Duration.ofMinutes(1), Explainer.NONE);
+            Function<Session, Boolean> work = jdbc -> {
+                jdbc.execute("insert into account (id) values (1)");
+                jdbc.execute("savepoint first");
+                jdbc.execute("insert into card (id) values (1)");
+                jdbc.execute("release savepoint first");
+                return true;
+            };
+            List<Runnable> transactions = List.of(
+                    () -> database.inOwnTransaction(work),
+                    () -> database.inOwnTransaction(dialect -> List.of("begin"), batch -> work.apply(batch.flush())));
+
+            for (Runnable transaction : transactions) {
+                Queue<String> remaining = loseInTurn(relay, List.of("insert into card", "rollback"));
+                assertThatThrownBy(transaction::run).isInstanceOf(NestedRuntimeException.class);
+                assertThat(remaining).isEmpty();
+                // Would wait for a transaction that is still open, and fail after one that has committed
+                shop.jdbc.update("insert into card (id) values (1)");
+                assertThat(shop.outside.update("delete from card")).isOne();
+                assertThat(shop.hasRow("account")).isFalse();
+            }
+        });
+    }
+
+    /** Loses the next request that starts with each text. Returns the texts that have not occurred yet. */
+    private static Queue<String> loseInTurn(DatabaseRelay relay, List<String> statements) {
+        Queue<String> remaining = new ConcurrentLinkedQueue<>(statements);
+        relay.cut(
+                Loss.REQUEST,
+                text -> {
+                    String next = remaining.peek();
+                    return next != null
+                            && text.regionMatches(true, HEADER_LENGTH, next, 0, next.length())
+                            && remaining.remove(next);
+                },
+                () -> {});
+        return remaining;
     }
 
     private static void withShop(
