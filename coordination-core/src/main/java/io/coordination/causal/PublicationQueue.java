@@ -161,11 +161,11 @@ final class PublicationQueue {
         return expired;
     }
 
-    /** Whether a process that has had a link since the given time lacks a message with a nonzero confirmation timeout. */
+    /** Whether an awaited message is missing at or behind a process that has had a link since the given time. */
     boolean isAwaitingDelivery(long linkedSince) {
         return broadcast.processes.remotes.values().stream()
                 .filter(remote -> remote.isConfirmationRequired() && (remote.linked || remote.unlinkedAt > linkedSince))
-                .anyMatch(remote -> remote.ownProgress().delivered() < lastAwaited);
+                .anyMatch(remote -> remote.ownProgress().minDelivered() < lastAwaited);
     }
 
     /** Returns the processes that may lack such a message, and cannot get it from the outbox. */

@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import io.coordination.Mutant;
 import io.coordination.causal.Instances.Instance;
@@ -67,6 +68,25 @@ class StoppingTests {
         closing.synchronizer.close();
 
         assertThat(closing.events).containsExactly("left early");
+    }
+
+    /** The test asks the queue, because {@code close} would wait in real time. */
+    @Test
+    void closingPublisherWaitsForAWorkerThatOnlyAVoterReaches() {
+        cluster.start("voter");
+        Instance closing = cluster.createWorker("closing", builder -> builder);
+        closing.start();
+        cluster.createWorker("far", builder -> builder).start();
+        cluster.awaitJoin();
+        cluster.links.cut("voter", "far");
+        closing.publish("topic", "text");
+        cluster.settle();
+
+        var queue = assertThat(closing.synchronizer).extracting("publications", type(PublicationQueue.class));
+        queue.returns(true, publications -> publications.isAwaitingDelivery(Long.MAX_VALUE));
+        cluster.links.restore("voter", "far");
+        cluster.advance(Duration.ofSeconds(10));
+        queue.returns(false, publications -> publications.isAwaitingDelivery(Long.MAX_VALUE));
     }
 
     @Test
