@@ -1,10 +1,9 @@
 package io.coordination.durable;
 
 import io.coordination.Internal;
-import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.TopicScanner.Unsaved;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -51,17 +50,18 @@ public interface Cursors {
     void advance(ListenerName listener, String node, long position);
 
     /**
-     * Like {@link #advance} for several listeners of one topic, but moves only the cursors that lie in the gap. A store
-     * should move none if the gap's last message is no longer at its position. This default does not check that.
+     * Like {@link #advance} for gaps that end with the same message, but moves only the cursors that lie in their gap.
+     * A store should move none if that message is no longer at its position. This default does not check that.
      */
-    default void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
-        nodeByListener.forEach((listener, node) -> change(
-                listener.topic(),
+    default void pass(List<Unsaved> gaps) {
+        gaps.forEach(unsaved -> change(
+                unsaved.listener().topic(),
                 progress -> new Changes(
-                        Stream.of("", node)
-                                .flatMap(owner -> progress.find(listener.name(), owner).stream())
-                                .filter(cursor -> gap.includes(cursor.position()))
-                                .map(cursor -> cursor.withPosition(gap.to()))
+                        Stream.of("", unsaved.node())
+                                .flatMap(
+                                        node -> progress.find(unsaved.listener().name(), node).stream())
+                                .filter(cursor -> unsaved.gap().includes(cursor.position()))
+                                .map(cursor -> cursor.withPosition(unsaved.gap().to()))
                                 .toList(),
                         List.of())));
     }

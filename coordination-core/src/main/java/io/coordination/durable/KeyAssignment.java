@@ -5,6 +5,7 @@ import io.coordination.durable.KeyTransaction.Snapshot;
 import io.coordination.durable.KeyTransaction.StoredKeys;
 import io.coordination.durable.Poll.Claim;
 import io.coordination.durable.Poll.Release;
+import io.coordination.durable.internal.Scan;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class KeyAssignment {
 
     private final Poll poll;
     private final Snapshot snapshot;
+    private final List<LogEntry> newMessages;
     private final long now;
 
     /** All known rows, with the changes applied. */
@@ -49,9 +51,10 @@ final class KeyAssignment {
     private final Set<String> deletedKeys = new LinkedHashSet<>();
     private final List<Claim> claims = new ArrayList<>();
 
-    private KeyAssignment(Poll poll, Snapshot snapshot) {
+    private KeyAssignment(Poll poll, Snapshot snapshot, List<LogEntry> newMessages) {
         this.poll = poll;
         this.snapshot = snapshot;
+        this.newMessages = newMessages;
         this.now = snapshot.now();
         snapshot.earliest().forEach(row -> rows.put(row.key(), row));
         snapshot.requested().forEach(row -> rows.put(row.key(), row));
@@ -64,12 +67,21 @@ final class KeyAssignment {
      *     this listener
      */
     static Poll.Result execute(
-            Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
+            Poll poll,
+            @Nullable Scan scan,
+            KeyTransaction transaction,
+            Function<LogEntry, @Nullable String> keyExtractor) {
         List<String> requestedKeys = Stream.concat(
                         poll.releases().stream().map(Release::key), poll.keysToRenew().stream())
                 .toList();
-        return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize()))
-                .assign(transaction, keyExtractor);
+        // Skipping may need one more statement
+        Snapshot snapshot = scan == null || scan.countUnwanted() < Dispatcher.MIN_PAGE_SIZE
+                ? transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize())
+                : transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize(), scan);
+        List<LogEntry> messages = snapshot.messages().stream()
+                .filter(entry -> scan == null || !scan.willReach(entry))
+                .toList();
+        return new KeyAssignment(poll, snapshot, messages).assign(transaction, keyExtractor);
     }
 
     private Poll.Result assign(KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
@@ -96,7 +108,7 @@ final class KeyAssignment {
 
     private Poll.Result assignKeys(
             KeyTransaction transaction, List<KeyRow> dueRows, Function<LogEntry, @Nullable String> keyExtractor) {
-        List<LogEntry> page = dueRows.size() < poll.maxKeys() ? snapshot.messages() : List.of();
+        List<LogEntry> page = dueRows.size() < poll.maxKeys() ? newMessages : List.of();
         Map<Long, String> deliveries = new LinkedHashMap<>();
         Map<String, List<LogEntry>> messagesByKey = new LinkedHashMap<>();
         long cursor = 0;
@@ -128,7 +140,7 @@ final class KeyAssignment {
 
         transaction.write(cursor, deliveries, List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
         boolean isPageFull = !isBlocked && !page.isEmpty() && page.size() == poll.pageSize();
-        boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.pageSize() == 0;
+        boolean hasMore = isPageFull || page.size() < newMessages.size() || poll.pageSize() == 0;
         boolean needsLargerPage = isPageFull && claims.size() < poll.maxKeys();
         return new Poll.Result(claims, hasMore ? Duration.ZERO : timeUntilNextPoll(), needsLargerPage, false);
     }

@@ -1,6 +1,7 @@
 package io.coordination.durable;
 
 import io.coordination.Internal;
+import io.coordination.durable.internal.Scan;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,14 @@ public interface KeyTransaction {
      * @throws IllegalStateException if the listener is not registered
      */
     Snapshot begin(List<String> keys, int earliest, int messages);
+
+    /**
+     * Like the variant without a scan, but may leave out its unwanted messages, except the last. It must leave out none
+     * if the cursor is before the scan, or if the scan's last message is no longer at its position.
+     */
+    default Snapshot begin(List<String> keys, int earliest, int messages, Scan scan) {
+        return begin(keys, earliest, messages);
+    }
 
     /** @hidden */
     record Snapshot(long now, List<KeyRow> requested, List<KeyRow> earliest, List<LogEntry> messages) {}

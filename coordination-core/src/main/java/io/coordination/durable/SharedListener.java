@@ -10,14 +10,13 @@ import io.coordination.durable.Dispatcher.Outcome;
 import io.coordination.durable.RecentProgress.NotBegunException;
 import io.coordination.durable.internal.Gap;
 import io.coordination.durable.internal.MessageKeys;
-import io.coordination.durable.internal.TopicScanner;
+import io.coordination.durable.internal.Scan;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Stepper;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -63,11 +62,8 @@ final class SharedListener<T> implements LogListener {
     /** The entry at which the last poll has stopped, because a poll cannot read the registered types itself. */
     private final AtomicReference<@Nullable LogEntry> entryNeedingTypes = new AtomicReference<>();
 
-    /** The messages that the scanner has found to be unwanted. Null while this listener polls for every message. */
-    private final AtomicReference<@Nullable Gap> unwanted = new AtomicReference<>();
-
-    /** The messages that the next poll need not read. */
-    private final AtomicReference<@Nullable Gap> gapToPass = new AtomicReference<>();
+    /** Null while this listener polls for every message, without the scanner. */
+    private final AtomicReference<@Nullable Scan> scan = new AtomicReference<>();
 
     private volatile boolean isRegistered;
 
@@ -100,33 +96,25 @@ final class SharedListener<T> implements LogListener {
 
     @Override
     public Optional<Gap> findEnd() {
-        return Optional.ofNullable(unwanted.get());
+        return Optional.ofNullable(scan.get()).filter(known -> !known.isFull()).map(Scan::tail);
     }
 
     @Override
     public void onPage(Gap end, List<LogEntry> page) {
-        Gap gap = end;
-        for (LogEntry entry : page) {
-            if (end.covers(entry)) {
-                continue;
-            }
-            // At another position than the next, messages were deleted, or replaced in a failover
-            if (entry.position() != gap.to() + 1 || invoker.wants(entry)) {
-                gapToPass.set(gap);
-                // The polls go on to the end of the log
-                unwanted.set(page.size() == TopicScanner.PAGE_SIZE ? null : Gap.after(page.getLast()));
+        Scan known = scan.get();
+        if (known != null) {
+            Scan extended = known.extend(page, invoker::wants);
+            scan.set(extended);
+            if (extended == null || extended.wanted().size() > known.wanted().size()) {
                 stepper.act(dispatcher::wake);
-                return;
             }
-            gap = new Gap(gap.from(), entry.position(), entry.key());
         }
-        unwanted.set(gap);
     }
 
     @Override
     public Optional<Gap> takeUnsaved() {
-        return Optional.ofNullable(
-                        unwanted.getAndUpdate(gap -> gap == null ? null : new Gap(gap.to(), gap.to(), gap.lastKey())))
+        return Optional.ofNullable(scan.getAndUpdate(known -> known == null ? null : known.saved()))
+                .map(Scan::tail)
                 .filter(gap -> gap.length() > 0);
     }
 
@@ -137,7 +125,7 @@ final class SharedListener<T> implements LogListener {
 
     @Override
     public boolean tryReadAlone() {
-        boolean polls = isRegistered && unwanted.get() == null;
+        boolean polls = isRegistered && findEnd().isEmpty();
         if (polls) {
             stepper.act(dispatcher::wake);
         }
@@ -151,12 +139,14 @@ final class SharedListener<T> implements LogListener {
         boolean polls = isPaused || invoker.hasWantedAll();
         long stored = progress.positionOf(name, node());
         boolean isBehind = stored < progress.head();
-        Gap former = unwanted.getAndUpdate(
-                gap -> polls ? null : gap != null && gap.includes(stored) ? gap : new Gap(stored, stored, null));
+        Scan former = scan.getAndUpdate(known ->
+                polls ? null : known == null ? Scan.emptyAt(stored) : known.startingAt(stored, progress.head()));
+        // A poll may have been lost, and a scan that ends here no longer wakes the listener
+        boolean hasWork =
+                former == null ? polls && isBehind : polls || former.wanted().higherKey(stored) != null;
         stepper.act(now -> {
             dispatcher.setPaused(isPaused);
-            if (polls && (isBehind || former != null)
-                    || progress.pendingWorkOf(name).dueAt() <= progress.now()) {
+            if (hasWork || progress.pendingWorkOf(name).dueAt() <= progress.now()) {
                 dispatcher.wake(now);
             }
         });
@@ -212,9 +202,8 @@ final class SharedListener<T> implements LogListener {
      * @return false if the caller must assign the positions, because the listener is busy or the step has failed
      */
     boolean tryAssignPositionsAndPoll(int maximum, IntConsumer onAssigned) {
-        Poll poll = isRegistered && unwanted.get() == null
-                ? stepper.<@Nullable Poll>take(dispatcher::nextPollIfIdle)
-                : null;
+        Poll poll =
+                isRegistered && findEnd().isEmpty() ? stepper.<@Nullable Poll>take(dispatcher::nextPollIfIdle) : null;
         return poll != null
                 && executePoll(
                         poll,
@@ -226,15 +215,12 @@ final class SharedListener<T> implements LogListener {
     private boolean executePoll(Poll poll, Function<Function<KeyTransaction, Poll.Result>, Poll.Result> inTransaction) {
         Poll.Result result;
         try {
-            Gap gap = gapToPass.getAndSet(null);
-            if (gap != null && gap.length() >= Dispatcher.MIN_PAGE_SIZE) {
-                context.store().cursors().pass(Map.of(invoker.name, node()), gap);
-            }
             LogEntry blocking = entryNeedingTypes.getAndSet(null);
             if (blocking != null) {
                 invoker.refreshTypesFor(blocking);
             }
-            result = inTransaction.apply(transaction -> KeyAssignment.execute(poll, transaction, this::resolveKey));
+            result = inTransaction.apply(
+                    transaction -> KeyAssignment.execute(poll, scan.get(), transaction, this::resolveKey));
             pollOutage.onSuccess();
         } catch (RuntimeException | Error failure) {
             pollOutage.onFailure(failure, context.time().nanos());

@@ -15,6 +15,9 @@ import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
+import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.Scan;
+import io.coordination.durable.internal.TopicScanner.Unsaved;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.job.JobStore;
@@ -237,6 +240,7 @@ class RowsReadTests {
                 jdbc.execute("select 1");
             });
             List<LogEntry> entries = claim(count);
+            pollWithScan(entries);
             store.log().findPositions(keys);
             for (LogEntry entry : entries) {
                 assertThat(store.deliveries().handle(SHIPPING, entry, HOUR, () -> {}))
@@ -245,7 +249,11 @@ class RowsReadTests {
             release(entries);
 
             long last = entries.get(count - 1).position();
-            store.cursors().advance(SHIPPING, "web", last);
+            Gap gap = Gap.after(entries.getLast());
+            store.cursors()
+                    .pass(List.of(
+                            new Unsaved(SHIPPING, "", gap),
+                            new Unsaved(SHIPPING, "web", new Gap(0, last, gap.lastKey()))));
             store.cursors()
                     .change(
                             TOPIC,
@@ -276,6 +284,11 @@ class RowsReadTests {
                                 List.of());
                         return entries;
                     });
+        }
+
+        private void pollWithScan(List<LogEntry> entries) {
+            Scan scan = Scan.emptyAt(entries.getFirst().position() - 1).extend(entries, entry -> true);
+            store.deliveries().runExclusively(SHIPPING, keys -> keys.begin(List.of(), 9, 9, scan));
         }
 
         private void release(List<LogEntry> entries) {

@@ -7,13 +7,13 @@ import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** Reads the log of one topic, and saves cursors, for all its listeners on this instance together. Thread-safe. */
 public final class TopicScanner {
@@ -37,6 +37,9 @@ public final class TopicScanner {
         /** Returns the gap that the stored cursor may pass. If saving it fails, a heartbeat notices. May block. */
         Optional<Gap> takeUnsaved();
     }
+
+    /** A gap that the stored cursors of a listener may pass. */
+    public record Unsaved(ListenerName listener, String node, Gap gap) {}
 
     public final SerialTask task;
 
@@ -86,15 +89,13 @@ public final class TopicScanner {
         save(List.copyOf(toSave));
     }
 
-    /** Saves cursors, with one statement for all that pass the same gap. Blocks. */
+    /** Saves cursors, with one statement for all that move to the same message. Blocks. */
     public void save(List<? extends Listener> listeners) {
-        Map<Gap, Map<ListenerName, String>> byGap = new HashMap<>();
-        for (Listener listener : listeners) {
-            toSave.remove(listener);
-            listener.takeUnsaved()
-                    .ifPresent(gap -> byGap.computeIfAbsent(gap, unused -> new HashMap<>())
-                            .put(listener.name(), listener.node()));
-        }
-        byGap.forEach((gap, nodeByListener) -> context.store().cursors().pass(nodeByListener, gap));
+        listeners.forEach(toSave::remove);
+        listeners.stream()
+                .flatMap(each -> each.takeUnsaved().map(gap -> new Unsaved(each.name(), each.node(), gap)).stream())
+                .collect(Collectors.groupingBy(unsaved -> unsaved.gap().end()))
+                .values()
+                .forEach(context.store().cursors()::pass);
     }
 }

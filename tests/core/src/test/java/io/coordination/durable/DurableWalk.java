@@ -334,7 +334,7 @@ final class DurableWalk {
                 }
                 Map<String, KeyRow> before = Map.copyOf(shippingRows.keys);
                 Poll.Result result = store.deliveries()
-                        .runExclusively(SHIPPING, keys -> KeyAssignment.execute(poll, keys, DurableWalk::keyOf));
+                        .runExclusively(SHIPPING, keys -> KeyAssignment.execute(poll, null, keys, DurableWalk::keyOf));
                 before.values().forEach(this::checkOwnerChange);
                 poll.releases().stream()
                         .filter(release -> before.containsKey(release.key())

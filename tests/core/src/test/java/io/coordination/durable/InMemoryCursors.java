@@ -8,6 +8,7 @@ import io.coordination.durable.InMemoryTables.TopicRows;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.TopicScanner.Unsaved;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -105,14 +106,13 @@ record InMemoryCursors(InMemoryTables tables) implements Cursors {
     }
 
     @Override
-    public void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
+    public void pass(List<Unsaved> gaps) {
         synchronized (tables) {
-            nodeByListener.forEach((listener, node) -> {
-                LogRow last = tables.topic(listener.topic()).log.get(gap.to());
-                if (last != null && last.key().equals(gap.lastKey())) {
-                    Cursors.super.pass(Map.of(listener, node), gap);
-                }
-            });
+            Gap end = gaps.getFirst().gap();
+            LogRow last = tables.topic(gaps.getFirst().listener().topic()).log.get(end.to());
+            if (last != null && last.key().equals(end.lastKey())) {
+                Cursors.super.pass(gaps);
+            }
         }
     }
 

@@ -5,6 +5,8 @@ import io.coordination.durable.InMemoryTables.ListenerRows;
 import io.coordination.durable.InMemoryTables.LogRow;
 import io.coordination.durable.InMemoryTables.TopicRows;
 import io.coordination.durable.KeyTransaction.KeyRow;
+import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.Scan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +33,11 @@ final class InMemoryKeyTransaction implements KeyTransaction {
 
     @Override
     public Snapshot begin(List<String> keys, int earliest, int messages) {
+        return begin(keys, earliest, messages, Scan.emptyAt(0));
+    }
+
+    @Override
+    public Snapshot begin(List<String> keys, int earliest, int messages, Scan scan) {
         Cursor cursor = topic.cursors.get(CursorId.of(listener, ""));
         if (cursor == null) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
@@ -46,7 +53,21 @@ final class InMemoryKeyTransaction implements KeyTransaction {
                         .limit(earliest)
                         .map(this::withFirstPosition)
                         .toList(),
-                tables.store.log().read(listener.topic(), cursor.position(), messages));
+                readPage(cursor.position(), messages, scan));
+    }
+
+    private List<LogEntry> readPage(long cursor, int maximum, Scan scan) {
+        Gap end = scan.tail();
+        LogRow last = topic.log.get(end.to());
+        boolean holds = cursor >= scan.from() && last != null && last.key().equals(end.lastKey());
+        List<LogEntry> page = topic.log.tailMap(cursor, false).values().stream()
+                .map(LogRow::entry)
+                .filter(entry ->
+                        !holds || entry.position() >= end.to() || scan.wanted().containsValue(entry.key()))
+                .limit(maximum)
+                .toList();
+        tables.messagesPolled += page.size();
+        return page;
     }
 
     private KeyRow withFirstPosition(KeyRow row) {

@@ -82,6 +82,9 @@ final class InMemoryTables {
             new InMemoryDeadLetters(this),
             new InMemoryListenerTypes());
 
+    /** The number of messages that all polls have read from the log. */
+    long messagesPolled;
+
     private final Map<ListenerName, ListenerRows> listeners = new HashMap<>();
     private final LongSupplier clock;
 

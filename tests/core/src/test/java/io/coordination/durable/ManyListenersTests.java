@@ -14,6 +14,7 @@ import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.SimulatedShop.Instance;
 import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.Scan;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -151,6 +152,45 @@ class ManyListenersTests {
         assertThat(recordWork(48, isOnce)).isEqualTo(new ManyListenersTests().recordWork(2, isOnce));
     }
 
+    @Test
+    void busyListenersReadOnlyTheirOwnPartOfABacklog() {
+        Instance instance = start("a", listeners(48, true));
+        shop.tables.transactions.run(() ->
+                IntStream.range(0, 1_000).forEach(i -> publish(instance, i % 100 == 0 ? Refunded::new : Sold::new)));
+        shop.drain();
+
+        assertThat(handled.get("listener0")).isEqualTo(publishedOf(Sold.class));
+        assertThat(handled.get("listener47")).isEqualTo(publishedOf(Refunded.class));
+        assertThat(shop.tables.messagesPolled)
+                .isLessThan(2L * handled.values().stream().mapToInt(List::size).sum());
+    }
+
+    @Test
+    void cursorsAtDifferentPositionsAreSavedTogether() {
+        Instance instance =
+                start("a", List.of(new Listener("sales", Sold.class, true), new Listener("cash", Paid.class, true)));
+        for (IntFunction<Event> type : EVENTS) {
+            publish(instance, type);
+            shop.advance(Duration.ofMillis(250));
+        }
+        shop.drain();
+
+        assertThat(shop.work).containsOnlyOnce("pass");
+    }
+
+    @Test
+    void listenerWithAFullScanIsWokenWithoutTheHeartbeat() {
+        Instance instance = start("a", listeners(2, true));
+        shop.tables.transactions.run(() -> IntStream.range(0, 300).forEach(i -> publish(instance, Sold::new)));
+        shop.advance(Duration.ofMillis(100));
+
+        publish(instance, Sold::new);
+        shop.advance(Duration.ofMillis(100));
+
+        assertThat(shop.tables.listener(new ListenerName(TOPIC, "listener0")).deliveries)
+                .containsKey(301L);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void backlogsAndConfirmationsDoNotWaitForTheHeartbeat(boolean isOnce) {
@@ -258,7 +298,9 @@ class ManyListenersTests {
                 case 4 -> instance.topics.pauses.resume(listener);
                 case 5 -> instance.backlogs();
                 default -> {
-                    IntFunction<Event> type = EVENTS.get(random.nextInt(EVENTS.size()));
+                    IntFunction<Event> usual = EVENTS.get(random.nextInt(EVENTS.size()));
+                    IntFunction<Event> type = number ->
+                            (random.nextInt(10) == 0 ? EVENTS.get(random.nextInt(EVENTS.size())) : usual).apply(number);
                     int count = random.nextInt(40) == 0 ? 300 : random.nextInt(1, 12);
                     shop.tables.transactions.run(() -> IntStream.range(0, count).forEach(i -> publish(instance, type)));
                 }
@@ -293,10 +335,11 @@ class ManyListenersTests {
                 new Mutation(
                         "a gap includes a wanted message",
                         skipped,
-                        Mutant.of(
-                                SharedListener.class,
-                                "Gap.after(page.getLast())",
-                                "new Gap(0, entry.position(), entry.key())")),
+                        Mutant.of(Scan.class, "Gap.after(entry)", "new Gap(0, entry.position(), entry.key())")),
+                new Mutation(
+                        "a scan forgets wanted messages that the cursor has not passed",
+                        skipped,
+                        Mutant.of(Scan.class, "wanted.tailMap(cursor, false)", "wanted.tailMap(cursor + 1, false)")),
                 new Mutation(
                         "a gap continues in another log",
                         skipped,

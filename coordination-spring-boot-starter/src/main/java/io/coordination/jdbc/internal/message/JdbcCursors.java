@@ -9,6 +9,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.TopicScanner.Unsaved;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -199,34 +200,39 @@ public final class JdbcCursors implements Cursors {
 
     @Override
     public void advance(ListenerName listener, String node, long position) {
-        advance(Map.of(listener, node), position, new Sql(""));
+        advance(List.of(new Unsaved(listener, node, new Gap(0, position, null))), position, new Sql(""));
     }
 
     @Override
-    public void pass(Map<ListenerName, String> nodeByListener, Gap gap) {
-        advance(
-                nodeByListener,
-                gap.to(),
-                new Sql(
-                        " and log_position >= ? and ? = (select l.log_position from " + tables.log
-                                + " l where l.id = ?)",
-                        gap.from(),
-                        gap.to(),
-                        Objects.requireNonNull(gap.lastKey())));
+    public void pass(List<Unsaved> gaps) {
+        Gap end = gaps.getFirst().gap();
+        String position = "(select l.log_position from " + tables.log + " l where l.id = ?)";
+        advance(gaps, end.to(), new Sql(" and ? = " + position, end.to(), Objects.requireNonNull(end.lastKey())));
     }
 
-    private void advance(Map<ListenerName, String> nodeByListener, long position, Sql condition) {
-        List<String> ids = nodeByListener.entrySet().stream()
-                .flatMap(entry ->
-                        Stream.of("", entry.getValue()).distinct().map(node -> tables.id(entry.getKey(), node)))
-                .toList();
+    private void advance(List<Unsaved> gaps, long position, Sql condition) {
+        Map<Long, List<Unsaved>> byStart = gaps.stream()
+                .collect(Collectors.groupingBy(unsaved -> unsaved.gap().from()));
         tables.runWithoutTransaction(statements -> statements.count(new Sql(
                         "update " + statements.dialect.tableReferenceById(tables.cursor)
                                 + " set log_position = ? where log_position < ? and ",
                         position,
                         position)
-                .add(statements.dialect.in("id", ids))
+                .add(hasCursor(statements.dialect, gaps))
+                .add(" and (")
+                .addEach(
+                        byStart.keySet(),
+                        " or ",
+                        from -> new Sql("log_position >= ? and ", from)
+                                .add(hasCursor(statements.dialect, Objects.requireNonNull(byStart.get(from)))))
+                .add(")")
                 .add(condition)));
+    }
+
+    private Sql hasCursor(Dialect dialect, List<Unsaved> gaps) {
+        Stream<String> ids = gaps.stream()
+                .flatMap(gap -> Stream.of("", gap.node()).distinct().map(node -> tables.id(gap.listener(), node)));
+        return dialect.in("id", ids.toList());
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.KeyTransaction.StoredKeys;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
+import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.Scan;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -48,6 +50,11 @@ final class JdbcKeyTransaction implements KeyTransaction {
 
     @Override
     public Snapshot begin(List<String> keys, int maxEarliestKeys, int maxMessages) {
+        return begin(keys, maxEarliestKeys, maxMessages, Scan.emptyAt(0));
+    }
+
+    @Override
+    public Snapshot begin(List<String> keys, int maxEarliestKeys, int maxMessages, Scan scan) {
         List<Long> cursor = tables.lockCursor(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::mapLong);
         List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : queryKeyRows(dialect.in("k.id", keys));
@@ -58,17 +65,48 @@ final class JdbcKeyTransaction implements KeyTransaction {
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
                 : new Sql("?", cursor.get(0));
-        List<LogEntry> page = maxMessages == 0
+        List<LogEntry> following = maxMessages == 0
                 ? List.of()
                 : statements.query(
-                        JdbcTopicLog.readSql(dialect, tables, listener.topic(), after, maxMessages),
+                        JdbcTopicLog.readSql(dialect, tables, listener.topic(), skip(after, scan), maxMessages),
                         DurableTables::mapLogEntry);
+        // Read second, when it is certain that these messages have their positions
+        List<String> wantedKeys = scan.keysAfter(cursor.isEmpty() ? 0 : cursor.get(0));
+        List<LogEntry> wanted = maxMessages == 0 || wantedKeys.isEmpty()
+                ? List.of()
+                : statements.query(readByKeysSql(wantedKeys, after, maxMessages), DurableTables::mapLogEntry);
         statements.send();
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
         }
         Stream.concat(requestedRows.stream(), earliestRows.stream()).forEach(row -> existingKeys.add(row.key()));
-        return new Snapshot(now.get(0), requestedRows, earliestRows, page);
+        long first = following.isEmpty() ? 0 : following.getFirst().position();
+        Stream<LogEntry> page =
+                Stream.concat(wanted.stream().filter(entry -> entry.position() < first), following.stream());
+        return new Snapshot(
+                now.get(0), requestedRows, earliestRows, page.limit(maxMessages).toList());
+    }
+
+    private Sql readByKeysSql(List<String> keys, Sql after, int maximum) {
+        return new Sql("select " + tables.entryColumns() + " from " + tables.log + " l where l.log_position > ")
+                .add(after)
+                .add(" and ")
+                .add(dialect.in("l.id", keys))
+                .add(" order by l.log_position" + dialect.limit("?"), maximum);
+    }
+
+    /** Returns the position before the last message of the scan if the scan holds, and otherwise the cursor. */
+    private Sql skip(Sql cursor, Scan scan) {
+        Gap end = scan.tail();
+        if (end.lastKey() == null) {
+            return cursor;
+        }
+        return new Sql("coalesce((select e.log_position - 1 from " + tables.log + " e where e.id = ?", end.lastKey())
+                .add(" and e.log_position = ? and ", end.to())
+                .add(cursor)
+                .add(" between ? and e.log_position - 1), ", scan.from())
+                .add(cursor)
+                .add(")");
     }
 
     private List<KeyRow> queryKeyRows(Sql condition) {

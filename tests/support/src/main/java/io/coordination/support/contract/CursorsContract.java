@@ -15,6 +15,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.TopicScanner.Unsaved;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -129,8 +130,9 @@ public abstract class CursorsContract {
         cursors.advance(SHIPPING, "", 4);
         Gap gap = new Gap(1, 3, database.store().log().read(TOPIC, 2, 1).get(0).key());
 
-        cursors.pass(Map.of(MAILS, "a", SHIPPING, "", INVOICES, ""), gap);
-        cursors.pass(Map.of(MAILS, "behind"), gap);
+        cursors.pass(
+                List.of(new Unsaved(MAILS, "a", gap), new Unsaved(SHIPPING, "", gap), new Unsaved(INVOICES, "", gap)));
+        cursors.pass(List.of(new Unsaved(MAILS, "behind", gap)));
 
         assertThat(storedCursors())
                 .extracting(Cursor::listener, Cursor::node, Cursor::position)
@@ -144,14 +146,31 @@ public abstract class CursorsContract {
     }
 
     @Test
+    void eachCursorMustLieInItsOwnGap() {
+        String last = sales.create().entryAt(3).key();
+        sales.register(SHIPPING);
+        sales.register(INVOICES);
+        sales.put(mails("", 2));
+
+        cursors.pass(List.of(
+                new Unsaved(SHIPPING, "", new Gap(0, 3, last)),
+                new Unsaved(INVOICES, "", new Gap(1, 3, last)),
+                new Unsaved(MAILS, "", new Gap(2, 3, last))));
+
+        assertThat(storedCursors())
+                .extracting(Cursor::listener, Cursor::position)
+                .containsExactlyInAnyOrder(
+                        tuple(SHIPPING.name(), 3L), tuple(INVOICES.name(), 0L), tuple(MAILS.name(), 3L));
+    }
+
+    @Test
     void gapOfAnotherLogIsNotPassed() {
         sales.create().append("a", "b");
         sales.put(mails("", 0));
 
-        cursors.pass(Map.of(MAILS, ""), new Gap(0, 2, "lost in a failover"));
-        cursors.pass(
-                Map.of(MAILS, ""),
-                new Gap(0, 2, database.store().log().read(TOPIC, 0, 1).get(0).key()));
+        for (String key : List.of("lost in a failover", sales.entryAt(1).key())) {
+            cursors.pass(List.of(new Unsaved(MAILS, "", new Gap(0, 2, key))));
+        }
 
         assertThat(storedCursors()).containsExactly(mails("", 0));
     }

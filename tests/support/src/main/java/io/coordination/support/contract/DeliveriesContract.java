@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.coordination.ProcessId;
 import io.coordination.causal.Inbox;
 import io.coordination.causal.Outbox;
+import io.coordination.durable.Cursor;
 import io.coordination.durable.Deliveries;
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.KeyTransaction.KeyRow;
@@ -23,10 +24,13 @@ import io.coordination.durable.KeyTransaction.StoredKeys;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicProgress.PendingWork;
+import io.coordination.durable.internal.Gap;
+import io.coordination.durable.internal.Scan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -118,6 +122,46 @@ public abstract class DeliveriesContract {
         assertThat(snapshot.messages()).isEqualTo(sales.entries().subList(1, 3));
         assertThat(snapshot.now()).isCloseTo(sales.progress().now(), within(TimeUnit.MINUTES.toMicros(2)));
         assertThat(snapshot(List.of(), 1, 0).messages()).isEmpty();
+    }
+
+    @Test
+    void snapshotLeavesOutTheUnwantedMessagesOfAScan() {
+        sales.append("a", "B", "c", "D", "e", "f", "g", "h");
+        Scan scan = scanOfCapitals(0, sales.entries().subList(0, 6));
+
+        assertThat(payloadsWith(scan, 0, 9)).containsExactly("B", "D", "f", "g", "h");
+        assertThat(payloadsWith(scan, 0, 1)).containsExactly("B");
+        assertThat(payloadsWith(scan, 0, 0)).isEmpty();
+        assertThat(payloadsWith(scan, 2, 3)).containsExactly("D", "f", "g");
+        assertThat(payloadsWith(scan, 6, 9)).containsExactly("g", "h");
+        assertThat(payloadsWith(scan, 7, 9)).containsExactly("h");
+    }
+
+    @Test
+    void snapshotLeavesOutNothingUnlessTheScanHolds() {
+        sales.append("a", "b", "C", "d", "e");
+        List<LogEntry> log = sales.entries();
+        Scan afterTheCursor = scanOfCapitals(1, log);
+        Scan known = scanOfCapitals(0, log);
+        Scan replaced = new Scan(0, known.wanted(), new Gap(3, 5, "lost in a failover"));
+        Scan moved = new Scan(0, known.wanted(), new Gap(3, 4, log.get(4).key()));
+
+        for (Scan scan : List.of(afterTheCursor, replaced, moved)) {
+            assertThat(payloadsWith(scan, 0, 9)).containsExactly("a", "b", "C", "d", "e");
+            assertThat(payloadsWith(scan, 0, 2)).containsExactly("a", "b");
+        }
+    }
+
+    private static Scan scanOfCapitals(long from, List<LogEntry> page) {
+        return Objects.requireNonNull(
+                Scan.emptyAt(from).extend(page, entry -> text(entry.payload()).matches("[A-Z]")));
+    }
+
+    private List<String> payloadsWith(Scan scan, long cursor, int messages) {
+        sales.put(new Cursor(Cursor.Kind.ONCE, TOPIC, SHIPPING.name(), "", cursor, 0));
+        return deliveries.runExclusively(SHIPPING, keys -> keys.begin(List.of(), 1, messages, scan)).messages().stream()
+                .map(entry -> text(entry.payload()))
+                .toList();
     }
 
     @Test
