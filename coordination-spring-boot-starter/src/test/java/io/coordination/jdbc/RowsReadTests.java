@@ -34,14 +34,17 @@ import io.coordination.timer.internal.DueTime;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerStore;
 import io.coordination.work.internal.Headers;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,6 +57,7 @@ import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.DigestUtils;
 
 /**
  * Runs the recurring statements of each feature, first on small tables, so that their plans are cached, and then on
@@ -240,7 +244,7 @@ class RowsReadTests {
                 jdbc.execute("select 1");
             });
             List<LogEntry> entries = claim(count);
-            pollWithScan(entries);
+            pollWithScan();
             store.log().findPositions(keys);
             for (LogEntry entry : entries) {
                 assertThat(store.deliveries().handle(SHIPPING, entry, HOUR, () -> {}))
@@ -286,9 +290,15 @@ class RowsReadTests {
                     });
         }
 
-        private void pollWithScan(List<LogEntry> entries) {
-            Scan scan = Scan.emptyAt(entries.getFirst().position() - 1).extend(entries, entry -> true);
+        /** Skips most of the backlog, once the log has one. */
+        private void pollWithScan() {
+            NavigableMap<Long, String> wanted = new TreeMap<>(Map.of(1_000_001L, idOf(1), 1_015_000L, idOf(15_000)));
+            Scan scan = new Scan(0, wanted, new Gap(1_015_000, 1_019_000, idOf(19_000)));
             store.deliveries().runExclusively(SHIPPING, keys -> keys.begin(List.of(), 9, 9, scan));
+        }
+
+        private static String idOf(int row) {
+            return DigestUtils.md5DigestAsHex(Integer.toString(row).getBytes(StandardCharsets.UTF_8));
         }
 
         private void release(List<LogEntry> entries) {

@@ -98,15 +98,17 @@ final class JdbcKeyTransaction implements KeyTransaction {
     /** Returns the position before the last message of the scan if the scan holds, and otherwise the cursor. */
     private Sql skip(Sql cursor, Scan scan) {
         Gap end = scan.tail();
-        if (end.lastKey() == null) {
-            return cursor;
-        }
-        return new Sql("coalesce((select e.log_position - 1 from " + tables.log + " e where e.id = ?", end.lastKey())
-                .add(" and e.log_position = ? and ", end.to())
-                .add(cursor)
-                .add(" between ? and e.log_position - 1), ", scan.from())
-                .add(cursor)
-                .add(")");
+        // MariaDB uses no index for a bound that has nested queries
+        return end.lastKey() == null
+                ? cursor
+                : new Sql(
+                        "(select coalesce(e.log_position - 1, c.log_position) from " + tables.cursor + " c left join "
+                                + tables.log + " e on e.id = ? and e.log_position = ?"
+                                + " and c.log_position between ? and e.log_position - 1 where c.id = ?)",
+                        end.lastKey(),
+                        end.to(),
+                        scan.from(),
+                        listenerId);
     }
 
     private List<KeyRow> queryKeyRows(Sql condition) {
