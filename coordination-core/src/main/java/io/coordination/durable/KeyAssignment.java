@@ -32,7 +32,7 @@ final class KeyAssignment {
      */
     static final String UNKNOWN_KEY = "?";
 
-    private static final long LEASE_MICROS = toMicros(Poll.LEASE);
+    private static final long LEASE_MICROS = TimeUnit.MICROSECONDS.convert(Poll.LEASE);
 
     /** A poll returns about this many stored messages, but at least one per key. */
     private static final int MAX_MESSAGES_PER_POLL = 256;
@@ -51,10 +51,10 @@ final class KeyAssignment {
     private final Set<String> deletedKeys = new LinkedHashSet<>();
     private final List<Claim> claims = new ArrayList<>();
 
-    private KeyAssignment(Poll poll, Snapshot snapshot, List<LogEntry> newMessages) {
+    private KeyAssignment(Poll poll, Scan scan, Snapshot snapshot) {
         this.poll = poll;
         this.snapshot = snapshot;
-        this.newMessages = newMessages;
+        this.newMessages = snapshot.messages().stream().filter(scan::isForPoll).toList();
         this.now = snapshot.now();
         snapshot.earliest().forEach(row -> rows.put(row.key(), row));
         snapshot.requested().forEach(row -> rows.put(row.key(), row));
@@ -67,21 +67,12 @@ final class KeyAssignment {
      *     this listener
      */
     static Poll.Result execute(
-            Poll poll,
-            @Nullable Scan scan,
-            KeyTransaction transaction,
-            Function<LogEntry, @Nullable String> keyExtractor) {
+            Poll poll, Scan scan, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
         List<String> requestedKeys = Stream.concat(
                         poll.releases().stream().map(Release::key), poll.keysToRenew().stream())
                 .toList();
-        // Skipping may need one more statement
-        Snapshot snapshot = scan == null || scan.countUnwanted() < Dispatcher.MIN_PAGE_SIZE
-                ? transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize())
-                : transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize(), scan);
-        List<LogEntry> messages = snapshot.messages().stream()
-                .filter(entry -> scan == null || !scan.willReach(entry))
-                .toList();
-        return new KeyAssignment(poll, snapshot, messages).assign(transaction, keyExtractor);
+        Snapshot snapshot = transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize(), scan);
+        return new KeyAssignment(poll, scan, snapshot).assign(transaction, keyExtractor);
     }
 
     private Poll.Result assign(KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
@@ -154,7 +145,7 @@ final class KeyAssignment {
             // A message that has failed with an exception does not crash its instance
             KeyRow previous = row.forFirstMessage();
             int crashes = release.attempts() > previous.attempts() ? 0 : previous.crashes();
-            long dueAt = now + toMicros(release.backoff());
+            long dueAt = now + TimeUnit.MICROSECONDS.convert(release.backoff());
             put(new KeyRow(row.key(), "", dueAt, release.position(), release.attempts(), row.first(), crashes));
         } else {
             put(row.with("", now));
@@ -235,9 +226,5 @@ final class KeyAssignment {
                 .map(row -> Duration.of(Math.max(0, row.dueAt() - now), ChronoUnit.MICROS))
                 .min(Comparator.naturalOrder())
                 .orElse(null);
-    }
-
-    private static long toMicros(Duration duration) {
-        return TimeUnit.MICROSECONDS.convert(duration);
     }
 }

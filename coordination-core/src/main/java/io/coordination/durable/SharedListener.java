@@ -17,6 +17,7 @@ import io.coordination.runtime.Stepper;
 import io.coordination.work.internal.IncompatibleValueException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -141,7 +142,7 @@ final class SharedListener<T> implements LogListener {
         boolean isBehind = stored < progress.head();
         Scan former = scan.getAndUpdate(known ->
                 polls ? null : known == null ? Scan.emptyAt(stored) : known.startingAt(stored, progress.head()));
-        // A poll may have been lost, and a scan that ends here no longer wakes the listener
+        // The scanner wakes the listener only once for a message, but a database crash may have undone that poll
         boolean hasWork =
                 former == null ? polls && isBehind : polls || former.wanted().higherKey(stored) != null;
         stepper.act(now -> {
@@ -219,8 +220,8 @@ final class SharedListener<T> implements LogListener {
             if (blocking != null) {
                 invoker.refreshTypesFor(blocking);
             }
-            result = inTransaction.apply(
-                    transaction -> KeyAssignment.execute(poll, scan.get(), transaction, this::resolveKey));
+            Scan known = Objects.requireNonNullElse(scan.get(), Scan.NONE);
+            result = inTransaction.apply(keys -> KeyAssignment.execute(poll, known, keys, this::resolveKey));
             pollOutage.onSuccess();
         } catch (RuntimeException | Error failure) {
             pollOutage.onFailure(failure, context.time().nanos());

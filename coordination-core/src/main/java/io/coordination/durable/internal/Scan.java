@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Scan(long from, NavigableMap<Long, String> wanted, Gap tail) {
 
+    public static final Scan NONE = emptyAt(0);
+
     private static final int MAX_WANTED = 256;
 
     public static Scan emptyAt(long position) {
@@ -28,13 +30,9 @@ public record Scan(long from, NavigableMap<Long, String> wanted, Gap tail) {
         return wanted.size() == MAX_WANTED;
     }
 
-    /** Whether a poll may leave a message to the scanner, which reads it once for all listeners. */
-    public boolean willReach(LogEntry entry) {
-        return entry.position() > tail.to() && tail.lastKey() != null && !isFull();
-    }
-
-    public long countUnwanted() {
-        return tail.to() - from - wanted.size();
+    /** Returns false for a message that a poll must leave to the scanner, which reads it once for all listeners. */
+    public boolean isForPoll(LogEntry entry) {
+        return entry.position() <= tail.to() || tail.lastKey() == null || isFull();
     }
 
     /** Returns the keys of the wanted messages between a cursor and the last message. */

@@ -10,6 +10,7 @@ import io.coordination.durable.InMemoryTables.ListenerRows;
 import io.coordination.durable.InMemoryTables.LogRow;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.Retention.Registration;
+import io.coordination.durable.internal.Scan;
 import io.coordination.time.Alarm;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -334,7 +335,8 @@ final class DurableWalk {
                 }
                 Map<String, KeyRow> before = Map.copyOf(shippingRows.keys);
                 Poll.Result result = store.deliveries()
-                        .runExclusively(SHIPPING, keys -> KeyAssignment.execute(poll, null, keys, DurableWalk::keyOf));
+                        .runExclusively(
+                                SHIPPING, keys -> KeyAssignment.execute(poll, Scan.NONE, keys, DurableWalk::keyOf));
                 before.values().forEach(this::checkOwnerChange);
                 poll.releases().stream()
                         .filter(release -> before.containsKey(release.key())

@@ -92,7 +92,8 @@ class DurableWalkTests {
                 new Mutation(
                         "a failure has no backoff",
                         "a message was redelivered before its backoff had ended",
-                        Mutant.of(KeyAssignment.class, "now + toMicros(release.backoff())", "now")),
+                        Mutant.of(
+                                KeyAssignment.class, "now + TimeUnit.MICROSECONDS.convert(release.backoff())", "now")),
                 new Mutation(
                         "grouping by key does not advance the cursor",
                         "a message was handled twice|the instances poll endlessly",

@@ -33,7 +33,7 @@ final class InMemoryKeyTransaction implements KeyTransaction {
 
     @Override
     public Snapshot begin(List<String> keys, int earliest, int messages) {
-        return begin(keys, earliest, messages, Scan.emptyAt(0));
+        return begin(keys, earliest, messages, Scan.NONE);
     }
 
     @Override

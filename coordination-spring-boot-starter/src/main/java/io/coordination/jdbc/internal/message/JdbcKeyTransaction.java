@@ -50,7 +50,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
 
     @Override
     public Snapshot begin(List<String> keys, int maxEarliestKeys, int maxMessages) {
-        return begin(keys, maxEarliestKeys, maxMessages, Scan.emptyAt(0));
+        return begin(keys, maxEarliestKeys, maxMessages, Scan.NONE);
     }
 
     @Override
