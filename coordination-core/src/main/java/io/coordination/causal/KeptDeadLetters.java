@@ -2,6 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
+import io.coordination.runtime.internal.Bounds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,11 +51,7 @@ public final class KeptDeadLetters {
 
     /** Creates a buffer that retains at most the given number of letters. Pass it to a {@link SynchronizerBuilder}. */
     public KeptDeadLetters(int capacity) {
-        if (capacity < 1) {
-            throw new IllegalArgumentException(
-                    "The number of dead letters to keep must be at least 1, but was " + capacity + ".");
-        }
-        this.capacity = capacity;
+        this.capacity = Bounds.requirePositive("The number of dead letters to keep", capacity);
     }
 
     /** Includes the given stored letters in {@link #letters}, and makes them available for redelivery. */

@@ -1,6 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -33,10 +34,7 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
             new MessageSettings(1_024, 16 << 20, 16 << 20, Duration.ofSeconds(30));
 
     public MessageSettings {
-        if (window < SMALLEST_WINDOW || window > LARGEST_WINDOW) {
-            throw new IllegalArgumentException(
-                    "window must be from " + SMALLEST_WINDOW + " to " + LARGEST_WINDOW + ", but was " + window + ".");
-        }
+        Bounds.requireBetween("window", window, SMALLEST_WINDOW, LARGEST_WINDOW);
         requireAtLeastOnePayload(unhandledBytes, "unhandledBytes");
         requireAtLeastOnePayload(bufferedBytes, "bufferedBytes");
         if (Objects.requireNonNull(patience, "patience").compareTo(Duration.ofSeconds(1)) < 0) {

@@ -1,6 +1,6 @@
 package io.coordination.causal;
 
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.work.internal.Headers;
 import java.time.Duration;
 import java.util.Collections;
@@ -25,8 +25,8 @@ public record PublishOptions(
 
     public PublishOptions {
         Objects.requireNonNull(guarantee, "guarantee");
-        requireNotNegative(waitAtMost, "waitAtMost");
-        requireNotNegative(confirmWithin, "confirmWithin");
+        Bounds.requireNotNegative("waitAtMost", waitAtMost);
+        Bounds.requireNotNegative("confirmWithin", confirmWithin);
         headers = Headers.of(headers);
     }
 
@@ -66,11 +66,5 @@ public record PublishOptions(
 
     PublishOptions withHeaders(Map<String, String> value) {
         return new PublishOptions(guarantee, waitAtMost, confirmWithin, value);
-    }
-
-    private static void requireNotNegative(Duration value, String name) {
-        if (Objects.requireNonNull(value, name).isNegative()) {
-            throw new IllegalArgumentException(name + " must not be negative, but was " + LogText.of(value) + ".");
-        }
     }
 }

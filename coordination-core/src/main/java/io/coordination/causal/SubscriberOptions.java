@@ -1,9 +1,8 @@
 package io.coordination.causal;
 
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,16 +36,11 @@ public record SubscriberOptions(
             new SubscriberOptions(1, 5, Duration.ofMillis(100), Duration.ofSeconds(10), Duration.ofSeconds(30), null);
 
     public SubscriberOptions {
-        if (concurrency < 1 || concurrency > MOST_AT_ONCE) {
-            throw new IllegalArgumentException(
-                    "concurrency must be from 1 to " + MOST_AT_ONCE + ", but was " + concurrency + ".");
-        }
-        if (attempts < 1) {
-            throw new IllegalArgumentException("attempts must be at least 1, but was " + attempts + ".");
-        }
-        requirePositive(firstBackoff, "firstBackoff");
-        requirePositive(longestBackoff, "longestBackoff");
-        requirePositive(timeout, "timeout");
+        Bounds.requireBetween("concurrency", concurrency, 1, MOST_AT_ONCE);
+        Bounds.requirePositive("attempts", attempts);
+        Bounds.requirePositive("firstBackoff", firstBackoff);
+        Bounds.requirePositive("longestBackoff", longestBackoff);
+        Bounds.requirePositive("timeout", timeout);
     }
 
     /**
@@ -84,11 +78,5 @@ public record SubscriberOptions(
      */
     public Duration pauseAfter(int failures) {
         return ExponentialBackoff.delay(firstBackoff, Math.min(failures - 1, MAXIMUM_DOUBLINGS), longestBackoff);
-    }
-
-    private static void requirePositive(Duration value, String name) {
-        if (Objects.requireNonNull(value, name).isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, but was " + LogText.of(value) + ".");
-        }
     }
 }

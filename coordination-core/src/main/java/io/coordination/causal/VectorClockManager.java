@@ -5,6 +5,7 @@ import io.coordination.causal.Reception.Deliverable;
 import io.coordination.causal.Reception.Duplicate;
 import io.coordination.causal.Reception.Refused;
 import io.coordination.causal.Reception.Why;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.runtime.internal.Mutex;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,9 +68,7 @@ public final class VectorClockManager<M> {
     }
 
     private VectorClockManager(String self, Collection<String> members, int capacity, boolean addsUnknownMembers) {
-        if (capacity < 1) {
-            throw new IllegalArgumentException("The capacity must be at least 1 message, but was " + capacity + ".");
-        }
+        Bounds.requirePositive("The capacity", capacity);
         this.self = Objects.requireNonNull(self, "self");
         this.capacity = capacity;
         this.addsUnknownMembers = addsUnknownMembers;

@@ -156,8 +156,7 @@ final class StoreTransport implements Transport {
         directTransport.resume();
     }
 
-    /** Closes the transport, but leaves the pipes open: each link closes its own pipe after sending its shutdown notice.
-     */
+    /** Leaves the pipes open, because each link closes its own after sending its shutdown notice. */
     @Override
     public void close() {
         stepper.act(now -> isClosed = true);

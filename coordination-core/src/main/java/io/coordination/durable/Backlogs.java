@@ -8,6 +8,7 @@ import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.DeadLetterStore.Filter;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,10 +88,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
 
     @Override
     public List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum) {
-        if (maximum < 1 || maximum > MAX_DEAD_LETTERS) {
-            throw new IllegalArgumentException(
-                    "maximum must be between 1 and " + MAX_DEAD_LETTERS + ", but was " + maximum + ".");
-        }
+        Bounds.requireBetween("maximum", maximum, 1, MAX_DEAD_LETTERS);
         return find(new Filter(null, listener, null), maximum);
     }
 

@@ -244,9 +244,7 @@ final class LocalTopics {
         waivers.onLogKnown(topic.name, progress.cursor(Kind.HEAD).seenAt());
     }
 
-    /** After a database outage, all instances appear to have missed their heartbeats, so none is evicted until it has
-     * had time to reconnect.
-     */
+    /** After a database outage, all instances seem unresponsive. None is evicted before it can have reconnected. */
     private long evictionTimeoutMicros() {
         long now = context.time().nanos();
         healthySince = TimeUnit.NANOSECONDS.toMicros(now - lastHeartbeatAt) > TopicProgress.HEARTBEAT_TIMEOUT_MICROS

@@ -1,6 +1,7 @@
 package io.coordination.election;
 
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -44,14 +45,11 @@ public record GroupSettings(
     }
 
     public GroupSettings {
-        if (Math.abs((long) priority) > HIGHEST_PRIORITY) {
-            throw new IllegalArgumentException("priority must be from " + -HIGHEST_PRIORITY + " to " + HIGHEST_PRIORITY
-                    + ", but was " + priority + ".");
-        }
+        Bounds.requireBetween("priority", priority, -HIGHEST_PRIORITY, HIGHEST_PRIORITY);
         Objects.requireNonNull(preference, "preference");
-        requireBetween("window", window, MIN_WINDOW, MAX_WINDOW);
-        requireBetween("lease", lease, MIN_LEASE, MAX_DURATION);
-        requireBetween("stopWithin", stopWithin, Duration.ZERO, MAX_DURATION);
+        Bounds.requireBetween("window", window, MIN_WINDOW, MAX_WINDOW);
+        Bounds.requireBetween("lease", lease, MIN_LEASE, MAX_DURATION);
+        Bounds.requireBetween("stopWithin", stopWithin, Duration.ZERO, MAX_DURATION);
     }
 
     /** Validates and returns a group name. Throws {@link IllegalArgumentException} if the name is invalid. */
@@ -106,13 +104,6 @@ public record GroupSettings(
             throw new IllegalArgumentException(
                     "The group \"" + group + "\" cannot be added: an instance must have at most " + MAX_GROUPS
                             + " groups. Let more work share a group.");
-        }
-    }
-
-    private static void requireBetween(String name, Duration value, Duration min, Duration max) {
-        if (Objects.requireNonNull(value, name).compareTo(min) < 0 || value.compareTo(max) > 0) {
-            throw new IllegalArgumentException(name + " must be from " + LogText.of(min) + " to " + LogText.of(max)
-                    + ", but was " + LogText.of(value) + ".");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.coordination.job;
 
 import io.coordination.Internal;
+import io.coordination.runtime.internal.Bounds;
 import java.time.Duration;
 
 /**
@@ -34,8 +35,8 @@ public record JobSettings(
     private static final Duration MIN_LEASE = Duration.ofSeconds(1);
 
     public JobSettings {
-        requireAtMost("retriesAfterCrash", retriesAfterCrash, MAXIMUM_RETRIES);
-        requireAtMost("catchUp", catchUp, MAXIMUM_CATCH_UP);
+        Bounds.requireBetween("retriesAfterCrash", retriesAfterCrash, 0, MAXIMUM_RETRIES);
+        Bounds.requireBetween("catchUp", catchUp, 0, MAXIMUM_CATCH_UP);
         lease = lease.compareTo(MIN_LEASE) < 0 ? MIN_LEASE : lease;
     }
 
@@ -68,11 +69,5 @@ public record JobSettings(
 
     public JobSettings withRunsMissedTick(boolean value) {
         return new JobSettings(lease, retriesAfterCrash, catchUp, waitsForLock, firesWithoutStore, value);
-    }
-
-    private static void requireAtMost(String name, int value, int maximum) {
-        if (value < 0 || value > maximum) {
-            throw new IllegalArgumentException(name + " must be from 0 to " + maximum + ", but was " + value + ".");
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.Internal;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 
@@ -26,19 +27,13 @@ public record JournalSettings(
     private static final int SIZE_LIMIT = 1 << 20;
 
     public JournalSettings {
-        requireBetween("The lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
-        requireBetween("The retention", retention, Duration.ZERO, Duration.ofDays(3_650));
-        requireBetween("The maximum size in bytes", maximumSize, 1, SIZE_LIMIT);
-        requireBetween("The recovery concurrency", recoveryConcurrency, 1, 1_000);
-        requireBetween("The retry backoff", retryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
-        requireBetween("The maximum retry backoff", maximumRetryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
-    }
-
-    private static <T extends Comparable<T>> void requireBetween(String subject, T value, T minimum, T maximum) {
-        if (value.compareTo(minimum) < 0 || value.compareTo(maximum) > 0) {
-            throw new IllegalArgumentException(
-                    subject + " must be from " + minimum + " to " + maximum + ", but was " + value + ".");
-        }
+        Bounds.requireBetween("The lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
+        Bounds.requireBetween("The retention", retention, Duration.ZERO, Duration.ofDays(3_650));
+        Bounds.requireBetween("The maximum size in bytes", maximumSize, 1, SIZE_LIMIT);
+        Bounds.requireBetween("The recovery concurrency", recoveryConcurrency, 1, 1_000);
+        Bounds.requireBetween("The retry backoff", retryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
+        Bounds.requireBetween(
+                "The maximum retry backoff", maximumRetryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
     }
 
     Duration pollInterval() {

@@ -6,6 +6,7 @@ import io.coordination.lock.internal.FencingListener;
 import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
@@ -190,7 +191,7 @@ public final class LockManagerBuilder {
 
     /** Sets the maximum number of waiting acquisitions. Further acquisitions are refused. The default is 10,000. */
     public LockManagerBuilder maximumWaiting(int value) {
-        maximumWaiting = requirePositive("maximumWaiting", value);
+        maximumWaiting = Bounds.requirePositive("maximumWaiting", value);
         return this;
     }
 
@@ -199,7 +200,7 @@ public final class LockManagerBuilder {
      * is 100,000.
      */
     public LockManagerBuilder maximumResources(int value) {
-        maximumResources = requirePositive("maximumResources", value);
+        maximumResources = Bounds.requirePositive("maximumResources", value);
         return this;
     }
 
@@ -225,12 +226,5 @@ public final class LockManagerBuilder {
     @Internal
     public static Optional<LongWaits> findLongWaits(DistributedLockManager manager) {
         return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();
-    }
-
-    private static int requirePositive(String name, int value) {
-        if (value <= 0) {
-            throw new IllegalArgumentException(name + " must be positive, but was " + value + ".");
-        }
-        return value;
     }
 }

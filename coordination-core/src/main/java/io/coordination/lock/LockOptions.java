@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -54,32 +55,19 @@ public record LockOptions(
             Duration.ZERO);
 
     public LockOptions {
-        requirePositive("lease", lease);
-        if (lease.compareTo(MIN_LEASE) < 0) {
-            throw new IllegalArgumentException("lease must be at least 1 ms, but was " + LogText.of(lease) + ".");
-        }
-        requirePositive("retryInterval", retryInterval);
-        requirePositive("maximumHold", maximumHold);
+        Bounds.requireBetween("lease", lease, MIN_LEASE, LONGEST);
+        Bounds.requirePositive("retryInterval", retryInterval, LONGEST);
+        Bounds.requirePositive("maximumHold", maximumHold, LONGEST);
         Objects.requireNonNull(onLost, "onLost");
-        if (waitAtMost != null) {
-            requireWithinMaximum("waitAtMost", waitAtMost);
-            if (waitAtMost.isNegative()) {
-                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + LogText.of(waitAtMost)
-                        + ". Zero tries once; null means retryInterval times maxRetries.");
-            }
+        if (waitAtMost != null && waitAtMost.isNegative()) {
+            throw new IllegalArgumentException("waitAtMost must not be negative, but was " + LogText.of(waitAtMost)
+                    + ". Zero tries once; null means retryInterval times maxRetries.");
+        } else if (waitAtMost != null) {
+            Bounds.requireBetween("waitAtMost", waitAtMost, Duration.ZERO, LONGEST);
         }
-        requireWithinMaximum("minimumHold", minimumHold);
-        if (minimumHold.isNegative()) {
-            throw new IllegalArgumentException(
-                    "minimumHold must not be negative, but was " + LogText.of(minimumHold) + ".");
-        }
-        if (maxRetries < 0) {
-            throw new IllegalArgumentException("maxRetries must not be negative, but was " + maxRetries + ".");
-        }
-        if (permits < 1 || permits > MAXIMUM_PERMITS) {
-            throw new IllegalArgumentException(
-                    "permits must be from 1 to " + MAXIMUM_PERMITS + ", but was " + permits + ".");
-        }
+        Bounds.requireBetween("minimumHold", minimumHold, Duration.ZERO, LONGEST);
+        Bounds.requireNotNegative("maxRetries", maxRetries);
+        Bounds.requireBetween("permits", permits, 1, MAXIMUM_PERMITS);
     }
 
     /** Creates options without fencing. */
@@ -196,19 +184,5 @@ public record LockOptions(
         }
         return Math.min(
                 LONGEST.toNanos(), Math.multiplyExact(retryInterval.toNanos() / 1_000, (long) maxRetries) * 1_000);
-    }
-
-    private static void requirePositive(String name, Duration value) {
-        requireWithinMaximum(name, value);
-        if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, but was " + LogText.of(value) + ".");
-        }
-    }
-
-    private static void requireWithinMaximum(String name, Duration value) {
-        Objects.requireNonNull(value, name);
-        if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(name + " must be at most 365 days, but was " + LogText.of(value) + ".");
-        }
     }
 }

@@ -85,7 +85,7 @@ final class ResourceLock {
             withdrawIfNoWaiters(now);
         } else if (grant != null && grant.waiter == waiter) {
             // No work was done under this grant, so its minimum hold does not apply.
-            GrantTerminator.release(grant, now, effects);
+            grant.release(now, effects);
             handOverOrRelease(grant, now);
         }
     }
@@ -185,7 +185,7 @@ final class ResourceLock {
         if (grant != endedGrant || endedGrant.hasEnded()) {
             return;
         }
-        GrantTerminator.release(endedGrant, now, effects);
+        endedGrant.release(now, effects);
         if (endedGrant.minimumHoldEnd() <= now.nanos()) {
             handOverOrRelease(endedGrant, now);
         } else {
@@ -378,7 +378,7 @@ final class ResourceLock {
     }
 
     private void handleLoss(Grant currentGrant, LeaseLoss.Reason reason, Moment now) {
-        GrantTerminator.markLost(currentGrant, reason, now, effects);
+        currentGrant.markLost(reason, now, effects);
         if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.onLeaseExpired(currentGrant, now, effects)) {
             endStoreLease(currentGrant.storeLease, now);
         } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(currentGrant, now)) {

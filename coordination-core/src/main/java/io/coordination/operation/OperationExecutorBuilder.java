@@ -4,6 +4,7 @@ import io.coordination.Internal;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.internal.StoredSuccesses;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.coordination.work.internal.WorkContext;
@@ -62,7 +63,7 @@ public final class OperationExecutorBuilder {
      * operations. Defaults to 1.
      */
     public OperationExecutorBuilder concurrency(int value) {
-        concurrency = requirePositive("concurrency", value);
+        concurrency = Bounds.requirePositive("concurrency", value);
         return this;
     }
 
@@ -76,16 +77,13 @@ public final class OperationExecutorBuilder {
 
     /** Sets the number of operations that may wait for an execution slot or for other operations. Defaults to 1,024. */
     public OperationExecutorBuilder queueCapacity(int value) {
-        queueCapacity = requirePositive("queueCapacity", value);
+        queueCapacity = Bounds.requirePositive("queueCapacity", value);
         return this;
     }
 
     /** Sets how much of the queue capacity is reserved for critical operations. Defaults to a tenth. */
     public OperationExecutorBuilder reservedForCritical(int value) {
-        if (value < 0) {
-            throw new IllegalArgumentException("reservedForCritical must not be negative, but was " + value + ".");
-        }
-        reservedForCritical = value;
+        reservedForCritical = Bounds.requireNotNegative("reservedForCritical", value);
         return this;
     }
 
@@ -99,7 +97,7 @@ public final class OperationExecutorBuilder {
 
     /** Sets how long a caller waits for queue capacity with {@link WhenFull#WAIT}. Defaults to 10 s. */
     public OperationExecutorBuilder offerTimeout(Duration value) {
-        offerTimeout = requirePositive("offerTimeout", value);
+        offerTimeout = Bounds.requirePositive("offerTimeout", value, OperationOptions.LONGEST);
         return this;
     }
 
@@ -109,7 +107,7 @@ public final class OperationExecutorBuilder {
      * starve. Defaults to 30 s.
      */
     public OperationExecutorBuilder agingInterval(Duration value) {
-        OperationOptions.requireNotNegative("agingInterval", value);
+        Bounds.requireBetween("agingInterval", value, Duration.ZERO, OperationOptions.LONGEST);
         agingInterval = value;
         return this;
     }
@@ -119,14 +117,15 @@ public final class OperationExecutorBuilder {
      * and 10 min.
      */
     public OperationExecutorBuilder remember(int ids, Duration duration) {
-        rememberedIds = requirePositive("the number of remembered ids", ids);
-        rememberFor = requirePositive("the time for which ids are remembered", duration);
+        rememberedIds = Bounds.requirePositive("the number of remembered ids", ids);
+        rememberFor =
+                Bounds.requirePositive("the time for which ids are remembered", duration, OperationOptions.LONGEST);
         return this;
     }
 
     /** Sets the time without progress after which a stall is reported. Defaults to 60 s. */
     public OperationExecutorBuilder stallThreshold(Duration value) {
-        stallThreshold = requirePositive("stallThreshold", value);
+        stallThreshold = Bounds.requirePositive("stallThreshold", value, OperationOptions.LONGEST);
         return this;
     }
 
@@ -141,7 +140,7 @@ public final class OperationExecutorBuilder {
 
     /** Sets how long operations may continue during shutdown before they are cancelled. Defaults to 30 s. */
     public OperationExecutorBuilder shutDownTimeout(Duration value) {
-        shutDownTimeout = requirePositive("shutDownTimeout", value);
+        shutDownTimeout = Bounds.requirePositive("shutDownTimeout", value, OperationOptions.LONGEST);
         return this;
     }
 
@@ -242,17 +241,5 @@ public final class OperationExecutorBuilder {
                 agingInterval.toNanos(),
                 rememberedIds,
                 rememberFor.toNanos());
-    }
-
-    private static int requirePositive(String description, int value) {
-        if (value <= 0) {
-            throw new IllegalArgumentException(description + " must be positive, but was " + value + ".");
-        }
-        return value;
-    }
-
-    private static Duration requirePositive(String description, Duration value) {
-        OperationOptions.requirePositive(description, Objects.requireNonNull(value, description));
-        return value;
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Objects;
@@ -68,14 +68,14 @@ public record OperationOptions(
         Objects.requireNonNull(priority, "priority");
         Objects.requireNonNull(onAbandoned, "onAbandoned");
         Objects.requireNonNull(whenDuplicate, "whenDuplicate");
-        requirePositive("timeout", timeout);
-        requirePositive("queueTimeout", queueTimeout);
-        requirePositive("deadline", deadline);
-        requireNotNegative("cancelGrace", cancelGrace);
-        requireNotNegative("retryBackoff", retryBackoff);
-        requirePositive("rollbackTimeout", Objects.requireNonNull(rollbackTimeout, "rollbackTimeout"));
-        requireBetween("retries", retries, 0);
-        requireBetween("rollbackAttempts", rollbackAttempts, 1);
+        requirePositiveIfSet("timeout", timeout);
+        requirePositiveIfSet("queueTimeout", queueTimeout);
+        requirePositiveIfSet("deadline", deadline);
+        Bounds.requireBetween("cancelGrace", cancelGrace, Duration.ZERO, LONGEST);
+        Bounds.requireBetween("retryBackoff", retryBackoff, Duration.ZERO, LONGEST);
+        Bounds.requirePositive("rollbackTimeout", rollbackTimeout, LONGEST);
+        Bounds.requireBetween("retries", retries, 0, MAX_ATTEMPTS);
+        Bounds.requireBetween("rollbackAttempts", rollbackAttempts, 1, MAX_ATTEMPTS);
     }
 
     /** {@return the defaults: medium priority, a timeout of 30 s for the body, and no queue timeout} No property changes them. To change one of the configured options, start from {@link AtomicOperationExecutor#optionsFor}. */
@@ -162,25 +162,9 @@ public record OperationOptions(
                 .toNanos();
     }
 
-    static void requirePositive(String option, @Nullable Duration value) {
-        if (value != null && (value.isNegative() || value.isZero() || value.compareTo(LONGEST) > 0)) {
-            throw new IllegalArgumentException(option + " must be positive and at most " + LONGEST.toDays()
-                    + " days, but was " + LogText.of(value) + ".");
-        }
-    }
-
-    static void requireNotNegative(String option, Duration value) {
-        Objects.requireNonNull(value, option);
-        if (value.isNegative() || value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(option + " must not be negative or longer than " + LONGEST.toDays()
-                    + " days, but was " + LogText.of(value) + ".");
-        }
-    }
-
-    private static void requireBetween(String option, int value, int min) {
-        if (value < min || value > MAX_ATTEMPTS) {
-            throw new IllegalArgumentException(
-                    option + " must be between " + min + " and " + MAX_ATTEMPTS + ", but was " + value + ".");
+    private static void requirePositiveIfSet(String option, @Nullable Duration value) {
+        if (value != null) {
+            Bounds.requirePositive(option, value, LONGEST);
         }
     }
 

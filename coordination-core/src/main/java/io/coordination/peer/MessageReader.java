@@ -106,13 +106,7 @@ final class MessageReader extends WireReader {
     // ---- values
 
     private Resource readResource() throws MalformedMessageException {
-        String name = text(Resource.LONGEST);
-        String key = text(Resource.LONGEST);
-        try {
-            return new Resource(name, key);
-        } catch (IllegalArgumentException invalid) {
-            throw malformed("its resource is invalid: " + invalid.getMessage());
-        }
+        return new Resource(text(Resource.LONGEST), text(Resource.LONGEST));
     }
 
     private Moment readMoment() throws MalformedMessageException {
@@ -151,7 +145,7 @@ final class MessageReader extends WireReader {
         if (tag != MessageWriter.FULL_ID) {
             throw malformed("a process is missing");
         }
-        ProcessId process = createProcessId(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
+        ProcessId process = new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
         if (process.equals(from) || process.equals(previous)) {
             throw malformed("a process id is written in full instead of as a reference");
         }
@@ -159,15 +153,7 @@ final class MessageReader extends WireReader {
     }
 
     private String readNodeId() throws MalformedMessageException {
-        return createProcessId(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();
-    }
-
-    private ProcessId createProcessId(String node, long incarnation) throws MalformedMessageException {
-        try {
-            return new ProcessId(node, incarnation);
-        } catch (IllegalArgumentException invalid) {
-            throw malformed("a node id is invalid: " + invalid.getMessage());
-        }
+        return new ProcessId(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();
     }
 
     private Map<String, Long> readIncarnations() throws MalformedMessageException {

@@ -16,6 +16,7 @@ import io.coordination.peer.PeerMessage.Refused;
 import io.coordination.peer.PeerMessage.Standing;
 import io.coordination.peer.PeerMessage.State;
 import io.coordination.peer.PeerMessage.Wanted;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.time.Moment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -144,10 +145,7 @@ final class MessageWriter extends WireWriter {
     }
 
     private void writeDuration(Duration duration) {
-        if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException(
-                    "A duration to be sent must be between 0 and " + MAX_DURATION + ", but was " + duration + ".");
-        }
+        Bounds.requireBetween("A duration to be sent", duration, Duration.ZERO, MAX_DURATION);
         number(duration.toNanos(), Long.MAX_VALUE);
     }
 

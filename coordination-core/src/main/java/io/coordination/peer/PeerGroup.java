@@ -1,7 +1,7 @@
 package io.coordination.peer;
 
 import io.coordination.Internal;
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +35,8 @@ public record PeerGroup(
             throw new IllegalArgumentException("There must be 1 to " + MAX_VOTERS + " voters, but there were "
                     + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
         }
-        requireValidDuration("longestGrant", longestGrant);
-        requireValidDuration("maxClockDifference", maxClockDifference);
+        Bounds.requirePositive("longestGrant", longestGrant, MAX_DURATION);
+        Bounds.requirePositive("maxClockDifference", maxClockDifference, MAX_DURATION);
     }
 
     /** {@return the size of a majority} */
@@ -72,12 +72,5 @@ public record PeerGroup(
     public String inWords() {
         return "voters " + voters + ", longest grant " + longestGrant + ", clocks within " + maxClockDifference
                 + (workersMayAsk ? ", workers may ask" : ", workers may not ask");
-    }
-
-    private static void requireValidDuration(String name, Duration value) {
-        if (Objects.requireNonNull(value, name).isNegative() || value.isZero() || value.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException(name + " must be positive and at most " + MAX_DURATION.toHours()
-                    + " hours, but was " + LogText.of(value) + ".");
-        }
     }
 }

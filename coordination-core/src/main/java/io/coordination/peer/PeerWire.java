@@ -69,9 +69,13 @@ public final class PeerWire {
         if (incarnation < Envelope.ANY) {
             throw reader.malformed("it is addressed to the invalid incarnation " + incarnation);
         }
-        PeerMessage message = reader.readMessage(KINDS.get(kind - 1));
-        reader.end();
-        return new Envelope(from, to, incarnation, fingerprint, message);
+        try {
+            PeerMessage message = reader.readMessage(KINDS.get(kind - 1));
+            reader.end();
+            return new Envelope(from, to, incarnation, fingerprint, message);
+        } catch (IllegalArgumentException invalid) {
+            throw reader.malformed("a resource or a node id is invalid: " + invalid.getMessage());
+        }
     }
 
     static int encodedSize(KnownLease lease, ProcessId from) {

@@ -95,14 +95,12 @@ final class Requester {
         if (claim.ended) {
             return;
         }
-        if (response instanceof Grant grant) {
-            claim.onGranted(vote, from.incarnation(), grant, now);
-        } else if (response instanceof Queued queued) {
-            claim.onQueued(vote, queued, now);
-        } else if (response instanceof Stale stale) {
-            claim.onStale(vote, stale, now);
-        } else if (response instanceof Wanted wanted) {
-            claim.onWanted(vote, wanted, now);
+        switch (response) {
+            case Grant grant -> claim.onGranted(vote, from.incarnation(), grant, now);
+            case Queued queued -> claim.onQueued(vote, queued, now);
+            case Stale stale -> claim.onStale(vote, stale, now);
+            case Wanted wanted -> claim.onWanted(vote, wanted, now);
+            default -> {}
         }
         timers.set(response.resource(), claim.ended ? Timers.NEVER : claim.nextDeadline());
     }

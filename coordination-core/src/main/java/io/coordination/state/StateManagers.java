@@ -2,11 +2,11 @@ package io.coordination.state;
 
 import io.coordination.Internal;
 import io.coordination.Transactions;
-import io.coordination.runtime.LogText;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import io.coordination.work.internal.WorkContext;
@@ -140,10 +140,7 @@ public final class StateManagers implements AutoCloseable {
          * is 1,024.
          */
         public Builder maximumWaiting(int value) {
-            if (value < 0) {
-                throw new IllegalArgumentException("maximumWaiting must not be negative, but was " + value + ".");
-            }
-            maximumWaiting = value;
+            maximumWaiting = Bounds.requireNotNegative("maximumWaiting", value);
             return this;
         }
 
@@ -154,20 +151,13 @@ public final class StateManagers implements AutoCloseable {
 
         /** Sets how long a request waits for earlier requests before it is rejected. The default is 30 s. */
         public Builder waitAtMost(Duration value) {
-            if (Objects.requireNonNull(value, "waitAtMost").isNegative()) {
-                throw new IllegalArgumentException(
-                        "waitAtMost must not be negative, but was " + LogText.of(value) + ".");
-            }
-            waitAtMost = value;
+            waitAtMost = Bounds.requireNotNegative("waitAtMost", value);
             return this;
         }
 
         /** Sets the number of requests kept in each entity's history. The default is 100. */
         public Builder history(int value) {
-            if (value < 0) {
-                throw new IllegalArgumentException("history must not be negative, but was " + value + ".");
-            }
-            history = value;
+            history = Bounds.requireNotNegative("history", value);
             return this;
         }
 

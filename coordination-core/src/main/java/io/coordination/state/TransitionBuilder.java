@@ -1,6 +1,7 @@
 package io.coordination.state;
 
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.state.Transition.Action;
 import io.coordination.state.Transition.Condition;
 import io.coordination.state.Transition.Recovery;
@@ -119,10 +120,7 @@ public final class TransitionBuilder<S, E> {
      * must first check whether there is anything to undo.
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
-        if (!Objects.requireNonNull(after, "after").isPositive()) {
-            throw new IllegalArgumentException(
-                    "The recovery timeout must be positive, but was " + LogText.of(after) + ".");
-        }
+        Bounds.requirePositive("The recovery timeout", after);
         recovery = new Recovery<>(after, Objects.requireNonNull(work, "work"));
         return this;
     }

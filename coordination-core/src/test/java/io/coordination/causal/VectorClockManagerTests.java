@@ -183,7 +183,7 @@ class VectorClockManagerTests {
     void capacityMustBeAtLeastOne() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new VectorClockManager<>("a", List.of(), 0))
-                .withMessageContaining("must be at least 1 message, but was 0");
+                .withMessageContaining("must be positive, but was 0");
     }
 
     @Test

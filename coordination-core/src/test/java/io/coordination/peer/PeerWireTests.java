@@ -107,7 +107,7 @@ class PeerWireTests {
         assertNotEncodable(createAsk(TIMESTAMP, ownTicket, -1, LEASE), "The base -1");
         assertNotEncodable(
                 createAsk(TIMESTAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
-        assertNotEncodable(createAsk(TIMESTAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
+        assertNotEncodable(createAsk(TIMESTAMP, ownTicket, 6, Duration.ofNanos(-1)), "but was -0.000001 ms");
         assertNotEncodable(
                 createAsk(TIMESTAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
         assertNotEncodable(

@@ -1,6 +1,7 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.Internal;
+import io.coordination.runtime.internal.Bounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,10 +19,7 @@ public final class RingBuffer<T> {
     private final AtomicLong next = new AtomicLong();
 
     public RingBuffer(int capacity) {
-        if (capacity < 1) {
-            throw new IllegalArgumentException(
-                    "The capacity of a history must be at least 1, but was " + capacity + ".");
-        }
+        Bounds.requirePositive("The capacity of a history", capacity);
         slots = new AtomicReferenceArray<>(capacity);
     }
 

@@ -132,8 +132,7 @@ public final class BacklogMeters implements SmartLifecycle {
 
     /**
      * Returns nothing for an outdated reading, so that an instance that cannot reach the database does not contradict
-     * the
-     * other instances for long.
+     * the other instances for long.
      */
     private Optional<BacklogStats> currentStats(ListenerKey key) {
         Reading reading = latest;

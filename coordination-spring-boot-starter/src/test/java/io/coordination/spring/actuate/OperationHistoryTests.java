@@ -36,7 +36,7 @@ class OperationHistoryTests {
     void zeroCapacityIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new OperationHistory(0))
-                .withMessage("The capacity of a history must be at least 1, but was 0.");
+                .withMessage("The capacity of a history must be positive, but was 0.");
     }
 
     @Test

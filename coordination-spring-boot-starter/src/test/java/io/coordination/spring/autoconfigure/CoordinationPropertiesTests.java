@@ -71,7 +71,7 @@ class CoordinationPropertiesTests {
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
                 .contains("coordination.node-id", "must not be blank")
-                .contains("coordination.locks.lease", "\"PT-1S\"", "lease must be positive")
+                .contains("coordination.locks.lease", "\"PT-1S\"", "lease must be from 1 ms to 365 d")
                 .contains("coordination.locks.wait-at-most", "waitAtMost must not be negative")
                 .contains("coordination.locks.retry-interval")
                 .contains("coordination.locks.max-retries", "maxRetries must not be negative")

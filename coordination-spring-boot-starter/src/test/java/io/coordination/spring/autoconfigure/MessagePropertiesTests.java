@@ -85,7 +85,7 @@ class MessagePropertiesTests {
                 .contains("coordination.messages.patience", "patience must be at least 1 s")
                 .contains("coordination.messages.topics[ ]", "A topic must have 1 to 128 characters")
                 .contains("coordination.messages.topics[seats].concurrency", "concurrency must be from 1 to 1024")
-                .contains("coordination.messages.topics[seats].attempts", "attempts must be at least 1")
+                .contains("coordination.messages.topics[seats].attempts", "attempts must be positive")
                 .contains("coordination.messages.topics[seats].first-backoff", "firstBackoff must be positive")
                 .contains("coordination.messages.topics[seats].longest-backoff", "longestBackoff must be positive")
                 .contains("coordination.messages.topics[seats].timeout", "timeout must be positive");

@@ -95,24 +95,23 @@ class OperationPropertiesTests {
                 .contains("coordination.operations.queue-capacity", "queueCapacity must be positive, but was -1.")
                 .contains("coordination.operations.reserved-for-critical", "must not be negative, but was -2.")
                 .contains("coordination.operations.offer-timeout", "offerTimeout must be positive")
-                .contains("coordination.operations.aging-interval", "agingInterval must not be negative")
+                .contains("coordination.operations.aging-interval", "agingInterval must be from 0 ms to 365 d")
                 .contains("coordination.operations.remembered-ids", "the number of remembered ids must be positive")
                 .contains(
                         "coordination.operations.remember-for",
                         "the time for which ids are remembered must be positive")
                 .contains("coordination.operations.stall-threshold", "stallThreshold must be positive")
                 .contains(
-                        "coordination.operations.timeout",
-                        "timeout must be positive and at most 365 days, but was 0 ms.")
+                        "coordination.operations.timeout", "timeout must be positive and at most 365 d, but was 0 ms.")
                 .contains("coordination.operations.queue-timeout", "queueTimeout must be positive")
                 .contains("coordination.operations.deadline", "deadline must be positive")
-                .contains("coordination.operations.cancel-grace", "cancelGrace must not be negative")
-                .contains("coordination.operations.retries", "retries must be between 0 and 1000, but was -1.")
-                .contains("coordination.operations.retry-backoff", "retryBackoff must not be negative")
-                .contains("coordination.operations.rollback-timeout", "at most 365 days, but was 366 d.")
+                .contains("coordination.operations.cancel-grace", "cancelGrace must be from 0 ms")
+                .contains("coordination.operations.retries", "retries must be from 0 to 1000, but was -1.")
+                .contains("coordination.operations.retry-backoff", "retryBackoff must be from 0 ms")
+                .contains("coordination.operations.rollback-timeout", "at most 365 d, but was 366 d.")
                 .contains(
                         "coordination.operations.rollback-attempts",
-                        "rollbackAttempts must be between 1 and 1000, but was 0.")
+                        "rollbackAttempts must be from 1 to 1000, but was 0.")
                 .contains("coordination.operations.shutdown.timeout", "shutDownTimeout must be positive");
     }
 

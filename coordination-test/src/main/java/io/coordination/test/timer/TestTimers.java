@@ -3,7 +3,7 @@ package io.coordination.test.timer;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.durable.internal.TimerTopics.Activity;
-import io.coordination.runtime.LogText;
+import io.coordination.runtime.internal.Bounds;
 import io.coordination.timer.internal.StoredTimer;
 import io.coordination.timer.internal.TimerName;
 import io.coordination.timer.internal.TimerService;
@@ -50,10 +50,7 @@ public final class TestTimers {
      * meanwhile with a delay. The others become due that much earlier. No clock changes.
      */
     public void advance(Duration duration) {
-        if (duration.isNegative()) {
-            throw new IllegalArgumentException(
-                    "The duration must not be negative, but was " + LogText.of(duration) + ".");
-        }
+        Bounds.requireNotNegative("The duration", duration);
         timers.activate();
         long deadLetters = countDeadLetters();
         Duration remaining = duration;

@@ -201,7 +201,6 @@ public final class Statements {
         jdbc.execute(joined.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
             if (!isPipelined && dialect.prefersExecuteUpdate(joined)) {
-
                 batch.get(0).count().accept(statement.executeUpdate());
                 return batch;
             }

@@ -118,8 +118,7 @@ public final class CallersTransaction {
         });
     }
 
-    /** Returns the transaction with which the thread's writes are committed or rolled back, or null if there is none.
-     */
+    /** Returns the transaction with which the thread's writes are committed or rolled back, if there is one. */
     public @Nullable ThreadTransaction find() {
         return ThreadTransaction.on(dataSource);
     }

@@ -92,20 +92,17 @@ final class KeyHash {
                             ? (page.isPaged() ? page.getPageNumber() + " " + page.getPageSize() : "") + " "
                                     + page.getSort()
                             : value.toString());
-        } else if (value instanceof Optional<?> optional) {
-            return hash(optional.orElse(null), depth + 1);
-        } else if (value instanceof List<?> list) {
-            return hashInOrder(list.toArray(), depth);
-        } else if (value.getClass().isArray()) {
-            return hashInOrder(ObjectUtils.toObjectArray(value), depth);
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            return hashInOrder(new @Nullable Object[] {entry.getKey(), entry.getValue()}, depth);
-        } else if (value instanceof Map<?, ?> map) {
-            return hash(map.entrySet(), depth + 1);
-        } else if (value instanceof Set<?> set) {
-            return set.stream().mapToLong(element -> hash(element, depth + 1)).sum();
         }
-        return hashFields(value, depth);
+        return switch (value) {
+            case Optional<?> optional -> hash(optional.orElse(null), depth + 1);
+            case List<?> list -> hashInOrder(list.toArray(), depth);
+            case Object array when array.getClass().isArray() -> hashInOrder(ObjectUtils.toObjectArray(array), depth);
+            case Map.Entry<?, ?> entry -> hashInOrder(new @Nullable Object[] {entry.getKey(), entry.getValue()}, depth);
+            case Map<?, ?> map -> hash(map.entrySet(), depth + 1);
+            case Set<?> set ->
+                set.stream().mapToLong(element -> hash(element, depth + 1)).sum();
+            default -> hashFields(value, depth);
+        };
     }
 
     private long hashInOrder(@Nullable Object[] elements, int depth) {

@@ -296,7 +296,6 @@ public final class Jackson2Mapper implements Mapper {
             mapper.readValue(json, mapper.constructType(type));
             return null;
         } catch (IOException | RuntimeException failure) {
-
             return failure instanceof InvalidDefinitionException ? failure : null;
         }
     }

@@ -290,7 +290,6 @@ public final class Jackson3Mapper implements Mapper {
             mapper.readValue(json, mapper.constructType(type));
             return null;
         } catch (RuntimeException failure) {
-
             return failure instanceof InvalidDefinitionException ? failure : null;
         }
     }

@@ -60,38 +60,35 @@ enum Refusal {
     /** Returns null for other failures. The refused call has had no effect, but earlier work of the request may have. */
     static @Nullable Refusal of(Throwable thrown) {
         Throwable failure = unwrap(thrown);
-        if (failure instanceof LockNotAcquiredException lock) {
-            return lock.reason() == LockNotAcquiredException.Reason.BUSY ? BUSY : UNAVAILABLE;
-        }
         // By name, because Spring's support for transactions may be missing
         if (failure.getClass().getName().equals("io.coordination.jdbc.internal.fence.StaleSnapshotException")) {
             return BUSY;
         }
-        if (failure instanceof OperationRejectedException operation) {
-            return switch (operation.reason()) {
-                case DUPLICATE -> BUSY;
-                case QUEUE_FULL, EVICTED, SHUT_DOWN -> UNAVAILABLE;
-                case CYCLE, UNKNOWN_DEPENDENCY -> null;
-            };
-        }
-        if (failure instanceof OperationTimeoutException timeout) {
-            return timeout.phase() == OperationTimeoutException.Phase.QUEUED ? UNAVAILABLE : null;
-        }
-        if (failure instanceof DurableOperationException durable) {
-            return switch (durable.reason()) {
-                case UNFINISHED -> BUSY;
-                case OTHER_ARGUMENTS -> KEY_REUSED;
-                case JOURNAL_UNAVAILABLE -> UNAVAILABLE;
-                default -> null;
-            };
-        }
-        if (failure instanceof MessageRefusedException message) {
-            return switch (message.reason()) {
-                case NO_ROOM, NOT_JOINED, CLOSED -> UNAVAILABLE;
-                default -> null;
-            };
-        }
-        return null;
+        return switch (failure) {
+            case LockNotAcquiredException lock ->
+                lock.reason() == LockNotAcquiredException.Reason.BUSY ? BUSY : UNAVAILABLE;
+            case OperationRejectedException operation ->
+                switch (operation.reason()) {
+                    case DUPLICATE -> BUSY;
+                    case QUEUE_FULL, EVICTED, SHUT_DOWN -> UNAVAILABLE;
+                    case CYCLE, UNKNOWN_DEPENDENCY -> null;
+                };
+            case OperationTimeoutException timeout ->
+                timeout.phase() == OperationTimeoutException.Phase.QUEUED ? UNAVAILABLE : null;
+            case DurableOperationException durable ->
+                switch (durable.reason()) {
+                    case UNFINISHED -> BUSY;
+                    case OTHER_ARGUMENTS -> KEY_REUSED;
+                    case JOURNAL_UNAVAILABLE -> UNAVAILABLE;
+                    default -> null;
+                };
+            case MessageRefusedException message ->
+                switch (message.reason()) {
+                    case NO_ROOM, NOT_JOINED, CLOSED -> UNAVAILABLE;
+                    default -> null;
+                };
+            default -> null;
+        };
     }
 
     static Throwable unwrap(Throwable failure) {

@@ -92,7 +92,7 @@ public class AnnotationValidatorTests {
         assertProblems(
                 LockContext.with(Settings.class),
                 "Settings.unreadable(): lease = \"soon\" is not a duration",
-                "Settings.negative(): lease: lease must be positive",
+                "Settings.negative(): lease: lease must be from 1 ms to 365 d",
                 "Settings.many(): waitAtMost: waitAtMost must not be negative",
                 "Settings.many(): maxRetries: maxRetries must not be negative",
                 "Settings.many(): onLost has 2 values",

@@ -42,7 +42,7 @@ class ListenerValidatorTests {
                 "Settings.placeholder(String): topic = \"${no.such.topic}\" refers to an undefined property",
                 "Settings.longName(String): The name of a subscriber must have 1 to 128 characters",
                 "Settings.many(String): concurrency: concurrency must be from 1 to 1024, but was -1",
-                "Settings.many(String): attempts: attempts must be at least 1, but was 0",
+                "Settings.many(String): attempts: attempts must be positive, but was 0",
                 "Settings.many(String): timeout = \"soon\" is not a duration",
                 "Settings.noTime(String): timeout: timeout must be positive",
                 "Settings.twoTopics(String): the annotation has conflicting attributes",
