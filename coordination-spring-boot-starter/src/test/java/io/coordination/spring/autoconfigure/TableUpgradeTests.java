@@ -1,6 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.jdbc.JobDatabases;
@@ -22,9 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
@@ -133,13 +134,10 @@ class TableUpgradeTests {
     }
 
     /** Without a precaution, H2 loses rows in some of these rounds. */
-    @ParameterizedTest
-    @ValueSource(strings = {"initializer", "script"})
-    void rowsThatAreWrittenDuringAChangeAreKept(String way) {
-        List<TableChange> addColumn = CHANGES.subList(1, 2);
-        String script = new ScriptGenerator(addColumn).files().get("releases/h2/9.9.sql");
+    @Test
+    void rowsThatAreWrittenDuringAChangeAreKept() {
         for (int round = 0; round < 10; round++) {
-            String table = way + "_fence_" + round;
+            String table = "written_fence_" + round;
             DataSource database = withReleasedTable("H2", table);
             AtomicInteger written = new AtomicInteger(1);
             AtomicBoolean isChanged = new AtomicBoolean();
@@ -149,11 +147,7 @@ class TableUpgradeTests {
                     .toList();
             await().pollInterval(Duration.ofMillis(1)).until(() -> written.get() > 10);
 
-            if (way.equals("script")) {
-                runOnH2(script.replace("coordination_fence", table), database);
-            } else {
-                initialize(database, table, addColumn);
-            }
+            initialize(database, table, CHANGES.subList(1, 2));
 
             isChanged.set(true);
             writers.forEach(CompletableFuture::join);
@@ -164,14 +158,20 @@ class TableUpgradeTests {
         }
     }
 
-    /** H2 can fail to list a session that is committing. The script then stops, and the manual says to run it again. */
-    private static void runOnH2(String script, DataSource database) {
-        try {
-            new JdbcTemplate(database).execute(script);
-        } catch (DataAccessException stopped) {
-            assertThat(stopped).hasRootCauseInstanceOf(NullPointerException.class);
-            new JdbcTemplate(database).execute(script);
-        }
+    @Test
+    void scriptForH2RefusesWritesUntilItHasRunToItsEnd() {
+        JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource("jdbc:h2:mem:script;DB_CLOSE_DELAY=-1"));
+        jdbc.execute("create table coordination_fence as select 7 as token");
+        String script = new ScriptGenerator(CHANGES.subList(1, 2)).files().get("releases/h2/9.9.sql");
+        String insert = "insert into coordination_fence (token) values (8)";
+
+        jdbc.execute(script.substring(0, script.lastIndexOf("execute immediate")));
+        assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> jdbc.update(insert));
+
+        jdbc.execute(script);
+        jdbc.update(insert);
+        assertThat(jdbc.queryForList("select concat(token, note) from coordination_fence", String.class))
+                .containsExactlyInAnyOrder("7none", "8none");
     }
 
     private static void writeUntil(AtomicBoolean isDone, DataSource database, String table, AtomicInteger written) {

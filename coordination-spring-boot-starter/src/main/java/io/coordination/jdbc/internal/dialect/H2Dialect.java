@@ -63,7 +63,7 @@ record H2Dialect() implements Dialect {
             LockSupport.parkNanos(ALTER_RETRY_DELAY.toNanos());
         }
         throw new SQLTimeoutException(
-                "Other transactions keep using the table. On H2, use the starter's script instead of this statement, which can lose concurrent writes.");
+                "Other transactions keep using the table. On H2, stop all instances before you run this statement, because it can lose concurrent writes.");
     }
 
     private static boolean isUsedByOthers(Connection connection, String table) throws SQLException {
