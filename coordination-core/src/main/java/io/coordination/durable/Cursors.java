@@ -1,7 +1,7 @@
 package io.coordination.durable;
 
 import io.coordination.Internal;
-import io.coordination.durable.internal.TopicScanner.Unsaved;
+import io.coordination.durable.internal.Gap.Unsaved;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;

@@ -3,7 +3,6 @@ package io.coordination.lock;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.util.Queue;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -148,23 +147,15 @@ final class Grant implements WaitOutcome {
         state = isAtRisk ? LeaseState.AT_RISK : LeaseState.HELD;
     }
 
-    /** Does nothing if the grant has ended. It then stays with its lock during its minimum hold. */
-    void release(Moment now, Queue<Effect> effects) {
-        if (!hasEnded()) {
-            endedAt = now.nanos();
-            state = LeaseState.RELEASED;
-            effects.add(new Effect.Ended(this));
-        }
+    void markReleased(Moment now) {
+        endedAt = now.nanos();
+        state = LeaseState.RELEASED;
     }
 
-    /** Like {@link #release}, for a lease that was lost. */
-    void markLost(LeaseLoss.Reason reason, Moment now, Queue<Effect> effects) {
-        if (!hasEnded()) {
-            loss = new LeaseLoss(waiter.resource, token(), waiter.holder, reason);
-            endedAt = now.nanos();
-            state = LeaseState.LOST;
-            effects.add(new Effect.Ended(this));
-        }
+    void markLost(LeaseLoss.Reason reason, Moment now) {
+        loss = new LeaseLoss(waiter.resource, token(), waiter.holder, reason);
+        endedAt = now.nanos();
+        state = LeaseState.LOST;
     }
 
     /** Opens another handle. Returns false if the last handle has already been closed. */

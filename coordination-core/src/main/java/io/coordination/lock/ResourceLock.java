@@ -85,7 +85,7 @@ final class ResourceLock {
             withdrawIfNoWaiters(now);
         } else if (grant != null && grant.waiter == waiter) {
             // No work was done under this grant, so its minimum hold does not apply.
-            grant.release(now, effects);
+            markReleased(grant, now);
             handOverOrRelease(grant, now);
         }
     }
@@ -185,7 +185,7 @@ final class ResourceLock {
         if (grant != endedGrant || endedGrant.hasEnded()) {
             return;
         }
-        endedGrant.release(now, effects);
+        markReleased(endedGrant, now);
         if (endedGrant.minimumHoldEnd() <= now.nanos()) {
             handOverOrRelease(endedGrant, now);
         } else {
@@ -377,8 +377,19 @@ final class ResourceLock {
         }
     }
 
+    /** A grant may have ended before, because it stays with its lock during its minimum hold. */
+    private void markReleased(Grant currentGrant, Moment now) {
+        if (!currentGrant.hasEnded()) {
+            currentGrant.markReleased(now);
+            effects.add(new Effect.Ended(currentGrant));
+        }
+    }
+
     private void handleLoss(Grant currentGrant, LeaseLoss.Reason reason, Moment now) {
-        currentGrant.markLost(reason, now, effects);
+        if (!currentGrant.hasEnded()) {
+            currentGrant.markLost(reason, now);
+            effects.add(new Effect.Ended(currentGrant));
+        }
         if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.onLeaseExpired(currentGrant, now, effects)) {
             endStoreLease(currentGrant.storeLease, now);
         } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(currentGrant, now)) {

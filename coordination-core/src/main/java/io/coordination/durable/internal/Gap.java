@@ -1,5 +1,6 @@
 package io.coordination.durable.internal;
 
+import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  *     is empty and that message was not read
  */
 public record Gap(long from, long to, @Nullable String lastKey) {
+
+    /** A gap that the stored cursors of a listener may pass. */
+    public record Unsaved(ListenerName listener, String node, Gap gap) {}
 
     /** Returns the empty gap after a message. */
     public static Gap after(LogEntry entry) {

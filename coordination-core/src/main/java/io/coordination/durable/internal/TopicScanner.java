@@ -3,6 +3,7 @@ package io.coordination.durable.internal;
 import io.coordination.durable.DurableContext;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
+import io.coordination.durable.internal.Gap.Unsaved;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,9 +38,6 @@ public final class TopicScanner {
         /** Returns the gap that the stored cursor may pass. If saving it fails, a heartbeat notices. May block. */
         Optional<Gap> takeUnsaved();
     }
-
-    /** A gap that the stored cursors of a listener may pass. */
-    public record Unsaved(ListenerName listener, String node, Gap gap) {}
 
     public final SerialTask task;
 

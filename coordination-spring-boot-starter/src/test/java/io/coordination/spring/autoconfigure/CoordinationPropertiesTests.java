@@ -75,7 +75,7 @@ class CoordinationPropertiesTests {
                 .contains("coordination.locks.wait-at-most", "waitAtMost must not be negative")
                 .contains("coordination.locks.retry-interval")
                 .contains("coordination.locks.max-retries", "maxRetries must not be negative")
-                .contains("coordination.locks.maximum-hold", "at most 365 days")
+                .contains("coordination.locks.maximum-hold", "at most 365 d,")
                 .contains(
                         "coordination.locks.maximum-waiting",
                         "coordination.locks.maximum-resources",

@@ -232,7 +232,7 @@ class TypedValuesTests {
                 .contains("coordination.locks.minimum-hold: The value refers to a variable")
                 .contains("coordination.messages.buffered-bytes: \"lots\" is not a size. Write it as ")
                 .contains("coordination.messages.topics: This section must not have a value.")
-                .contains("operations.timeout", "365 days");
+                .contains("operations.timeout", "at most 365 d,");
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.coordination.durable.InMemoryTables.TopicRows;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.TopicScanner.Unsaved;
+import io.coordination.durable.internal.Gap.Unsaved;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

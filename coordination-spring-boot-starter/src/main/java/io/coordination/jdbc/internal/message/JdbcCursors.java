@@ -9,7 +9,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.TopicScanner.Unsaved;
+import io.coordination.durable.internal.Gap.Unsaved;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;

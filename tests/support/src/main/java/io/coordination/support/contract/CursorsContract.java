@@ -15,7 +15,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.TopicScanner.Unsaved;
+import io.coordination.durable.internal.Gap.Unsaved;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
