@@ -1,7 +1,7 @@
 package io.coordination.durable;
 
 import io.coordination.Internal;
-import io.coordination.durable.internal.Gap.Unsaved;
+import io.coordination.durable.internal.UnsavedGap;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -53,7 +53,7 @@ public interface Cursors {
      * Like {@link #advance} for gaps that end with the same message, but moves only the cursors that lie in their gap.
      * A store should move none if that message is no longer at its position. This default does not check that.
      */
-    default void pass(List<Unsaved> gaps) {
+    default void pass(List<UnsavedGap> gaps) {
         gaps.forEach(unsaved -> change(
                 unsaved.listener().topic(),
                 progress -> new Changes(

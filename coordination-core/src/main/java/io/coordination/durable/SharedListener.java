@@ -116,7 +116,7 @@ final class SharedListener<T> implements LogListener {
     public Optional<Gap> takeUnsaved() {
         return Optional.ofNullable(scan.getAndUpdate(known -> known == null ? null : known.saved()))
                 .map(Scan::tail)
-                .filter(gap -> gap.length() > 0);
+                .filter(gap -> gap.from() < gap.to());
     }
 
     @Override

@@ -16,8 +16,8 @@ import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.Gap.Unsaved;
 import io.coordination.durable.internal.Scan;
+import io.coordination.durable.internal.UnsavedGap;
 import io.coordination.jdbc.internal.message.DurableTables;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.job.JobStore;
@@ -256,8 +256,8 @@ class RowsReadTests {
             Gap gap = Gap.after(entries.getLast());
             store.cursors()
                     .pass(List.of(
-                            new Unsaved(SHIPPING, "", gap),
-                            new Unsaved(SHIPPING, "web", new Gap(0, last, gap.lastKey()))));
+                            new UnsavedGap(SHIPPING, "", gap),
+                            new UnsavedGap(SHIPPING, "web", new Gap(0, last, gap.lastKey()))));
             store.cursors()
                     .change(
                             TOPIC,

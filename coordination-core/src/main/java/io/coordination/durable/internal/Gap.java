@@ -1,6 +1,5 @@
 package io.coordination.durable.internal;
 
-import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Gap(long from, long to, @Nullable String lastKey) {
 
-    /** A gap that the stored cursors of a listener may pass. */
-    public record Unsaved(ListenerName listener, String node, Gap gap) {}
-
     /** Returns the empty gap after a message. */
     public static Gap after(LogEntry entry) {
         return new Gap(entry.position(), entry.position(), entry.key());
@@ -23,10 +19,6 @@ public record Gap(long from, long to, @Nullable String lastKey) {
     /** Returns the empty gap with which this one ends. */
     public Gap end() {
         return new Gap(to, to, lastKey);
-    }
-
-    public long length() {
-        return to - from;
     }
 
     /** Whether a cursor at this position may move to the end of the gap. */

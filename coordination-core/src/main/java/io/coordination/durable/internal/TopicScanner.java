@@ -3,7 +3,6 @@ package io.coordination.durable.internal;
 import io.coordination.durable.DurableContext;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
-import io.coordination.durable.internal.Gap.Unsaved;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +90,7 @@ public final class TopicScanner {
     public void save(List<? extends Listener> listeners) {
         listeners.forEach(toSave::remove);
         listeners.stream()
-                .flatMap(each -> each.takeUnsaved().map(gap -> new Unsaved(each.name(), each.node(), gap)).stream())
+                .flatMap(each -> each.takeUnsaved().map(gap -> new UnsavedGap(each.name(), each.node(), gap)).stream())
                 .collect(Collectors.groupingBy(unsaved -> unsaved.gap().end()))
                 .values()
                 .forEach(context.store().cursors()::pass);

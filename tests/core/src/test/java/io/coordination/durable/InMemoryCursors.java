@@ -8,7 +8,7 @@ import io.coordination.durable.InMemoryTables.TopicRows;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.Gap.Unsaved;
+import io.coordination.durable.internal.UnsavedGap;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -106,7 +106,7 @@ record InMemoryCursors(InMemoryTables tables) implements Cursors {
     }
 
     @Override
-    public void pass(List<Unsaved> gaps) {
+    public void pass(List<UnsavedGap> gaps) {
         synchronized (tables) {
             Gap end = gaps.getFirst().gap();
             LogRow last = tables.topic(gaps.getFirst().listener().topic()).log.get(end.to());

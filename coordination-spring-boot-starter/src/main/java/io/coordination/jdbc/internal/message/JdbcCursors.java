@@ -9,7 +9,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.Gap.Unsaved;
+import io.coordination.durable.internal.UnsavedGap;
 import io.coordination.jdbc.internal.connection.Statements;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -200,18 +200,18 @@ public final class JdbcCursors implements Cursors {
 
     @Override
     public void advance(ListenerName listener, String node, long position) {
-        advance(List.of(new Unsaved(listener, node, new Gap(0, position, null))), position, new Sql(""));
+        advance(List.of(new UnsavedGap(listener, node, new Gap(0, position, null))), position, new Sql(""));
     }
 
     @Override
-    public void pass(List<Unsaved> gaps) {
+    public void pass(List<UnsavedGap> gaps) {
         Gap end = gaps.getFirst().gap();
         String position = "(select l.log_position from " + tables.log + " l where l.id = ?)";
         advance(gaps, end.to(), new Sql(" and ? = " + position, end.to(), Objects.requireNonNull(end.lastKey())));
     }
 
-    private void advance(List<Unsaved> gaps, long position, Sql condition) {
-        Map<Long, List<Unsaved>> byStart = gaps.stream()
+    private void advance(List<UnsavedGap> gaps, long position, Sql condition) {
+        Map<Long, List<UnsavedGap>> byStart = gaps.stream()
                 .collect(Collectors.groupingBy(unsaved -> unsaved.gap().from()));
         tables.runWithoutTransaction(statements -> statements.count(new Sql(
                         "update " + statements.dialect.tableReferenceById(tables.cursor)
@@ -229,7 +229,7 @@ public final class JdbcCursors implements Cursors {
                 .add(condition)));
     }
 
-    private Sql hasCursor(Dialect dialect, List<Unsaved> gaps) {
+    private Sql hasCursor(Dialect dialect, List<UnsavedGap> gaps) {
         Stream<String> ids = gaps.stream()
                 .flatMap(gap -> Stream.of("", gap.node()).distinct().map(node -> tables.id(gap.listener(), node)));
         return dialect.in("id", ids.toList());

@@ -15,7 +15,7 @@ import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
 import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.durable.internal.Gap;
-import io.coordination.durable.internal.Gap.Unsaved;
+import io.coordination.durable.internal.UnsavedGap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -130,9 +130,9 @@ public abstract class CursorsContract {
         cursors.advance(SHIPPING, "", 4);
         Gap gap = new Gap(1, 3, database.store().log().read(TOPIC, 2, 1).get(0).key());
 
-        cursors.pass(
-                List.of(new Unsaved(MAILS, "a", gap), new Unsaved(SHIPPING, "", gap), new Unsaved(INVOICES, "", gap)));
-        cursors.pass(List.of(new Unsaved(MAILS, "behind", gap)));
+        cursors.pass(List.of(
+                new UnsavedGap(MAILS, "a", gap), new UnsavedGap(SHIPPING, "", gap), new UnsavedGap(INVOICES, "", gap)));
+        cursors.pass(List.of(new UnsavedGap(MAILS, "behind", gap)));
 
         assertThat(storedCursors())
                 .extracting(Cursor::listener, Cursor::node, Cursor::position)
@@ -153,9 +153,9 @@ public abstract class CursorsContract {
         sales.put(mails("", 2));
 
         cursors.pass(List.of(
-                new Unsaved(SHIPPING, "", new Gap(0, 3, last)),
-                new Unsaved(INVOICES, "", new Gap(1, 3, last)),
-                new Unsaved(MAILS, "", new Gap(2, 3, last))));
+                new UnsavedGap(SHIPPING, "", new Gap(0, 3, last)),
+                new UnsavedGap(INVOICES, "", new Gap(1, 3, last)),
+                new UnsavedGap(MAILS, "", new Gap(2, 3, last))));
 
         assertThat(storedCursors())
                 .extracting(Cursor::listener, Cursor::position)
@@ -169,7 +169,7 @@ public abstract class CursorsContract {
         sales.put(mails("", 0));
 
         for (String key : List.of("lost in a failover", sales.entryAt(1).key())) {
-            cursors.pass(List.of(new Unsaved(MAILS, "", new Gap(0, 2, key))));
+            cursors.pass(List.of(new UnsavedGap(MAILS, "", new Gap(0, 2, key))));
         }
 
         assertThat(storedCursors()).containsExactly(mails("", 0));
