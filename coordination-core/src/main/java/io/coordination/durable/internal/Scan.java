@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the scanner has found in a part of the log for a listener that runs once, so that its polls can skip the rest.
+ * A part of the log that the scanner has read for a listener that runs once. Its polls skip the unwanted messages.
  *
  * @param from the position after which the part begins
  * @param wanted the keys of the messages that the listener may want, by position
