@@ -4,7 +4,8 @@ import io.coordination.ProcessId;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,13 +32,16 @@ final class BacklogCrashes {
     record GiveUp(int crashes) implements Decision {}
 
     private final ListenerInvoker<?> invoker;
+    private final Runnable retry;
     private final Deliveries deliveries;
     private final CrashLimit limit;
-    private @Nullable String markedKey;
+    private final Set<String> markedKeys = new TreeSet<>();
     private boolean isAlone;
 
-    BacklogCrashes(ListenerInvoker<?> invoker) {
+    /** @param retry requests a later call of {@link #end} */
+    BacklogCrashes(ListenerInvoker<?> invoker, Runnable retry) {
         this.invoker = invoker;
+        this.retry = retry;
         this.deliveries = invoker.context.store().deliveries();
         this.limit = new CrashLimit(invoker.subscriber.options().attempts());
     }
@@ -55,6 +59,7 @@ final class BacklogCrashes {
         try {
             return deliveries.runExclusively(invoker.name, transaction -> mark(key, entry, progress, transaction));
         } catch (RuntimeException failure) {
+            markedKeys.remove(key);
             leaveIsolation();
             throw failure;
         }
@@ -71,16 +76,15 @@ final class BacklogCrashes {
             }
             crashes++;
         }
-        markedKey = key;
-        if (limit.isExceeded(0, crashes)) {
-            return new GiveUp(crashes);
-        }
         if (limit.mustRunAlone(0, crashes) && !isAlone) {
             isAlone = invoker.isolation.tryAcquire();
             if (!isAlone) {
-                markedKey = null;
                 return new Postpone();
             }
+        }
+        markedKeys.add(key);
+        if (limit.isExceeded(0, crashes)) {
+            return new GiveUp(crashes);
         }
         List<String> obsolete = snapshot.earliest().stream()
                 .filter(row -> row.first() == 0 && row.dueAt() <= snapshot.now())
@@ -99,21 +103,22 @@ final class BacklogCrashes {
                 && progress.findRunningNodes(invoker.name.name()).contains(node);
     }
 
-    /** Removes the mark, if there is one. Does not throw. */
+    /** Removes the marks of this process, which would hold up other instances, or count as crashes. Does not throw. */
     void end() {
-        String key = markedKey;
-        markedKey = null;
         leaveIsolation();
+        List<String> keys = List.copyOf(markedKeys);
         try {
-            if (key != null) {
+            if (!keys.isEmpty()) {
                 deliveries.runExclusively(invoker.name, transaction -> {
-                    transaction.begin(List.of(key), 0, 0);
-                    transaction.write(0, Map.of(), List.of(), List.of(key));
+                    transaction.begin(keys, 0, 0);
+                    transaction.write(0, Map.of(), List.of(), keys);
                     return true;
                 });
+                markedKeys.clear();
             }
         } catch (RuntimeException failure) {
-            log.debug("The mark of a message stays until a later start of {}", invoker.name.name(), failure);
+            log.debug("The listener {} will try again to remove the mark of a message.", invoker.name.name(), failure);
+            retry.run();
         }
     }
 

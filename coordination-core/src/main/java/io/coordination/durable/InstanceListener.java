@@ -85,9 +85,9 @@ final class InstanceListener<T> implements LogListener {
         this.scanner = scanner;
         this.invoker = invoker;
         this.context = invoker.context;
-        this.crashes = new BacklogCrashes(invoker);
         this.task = context.createTask(
                 "The listener \"" + invoker.name.name() + "\"", this::handleAll, context.handlerExecutor());
+        this.crashes = new BacklogCrashes(invoker, () -> task.requestAfter(Duration.ofNanos(POSTPONE_NANOS)));
     }
 
     @Override
@@ -172,6 +172,7 @@ final class InstanceListener<T> implements LogListener {
     }
 
     private void handleAll() {
+        crashes.end();
         StartPoint currentStartPoint = startPoint;
         List<LogEntry> page = waiting;
         if (currentStartPoint == null || page.isEmpty()) {

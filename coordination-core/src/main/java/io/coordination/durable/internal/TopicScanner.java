@@ -6,12 +6,13 @@ import io.coordination.durable.LogEntry;
 import io.coordination.runtime.SerialTask;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
@@ -42,8 +43,8 @@ public final class TopicScanner {
 
     private final String topic;
     private final DurableContext context;
-    private final Set<Listener> toRead = ConcurrentHashMap.newKeySet();
-    private final Set<Listener> toSave = ConcurrentHashMap.newKeySet();
+    private final Set<Listener> toRead = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final Set<Listener> toSave = Collections.synchronizedSet(new LinkedHashSet<>());
 
     public TopicScanner(String topic, DurableContext context, Executor executor) {
         this.topic = topic;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message ends each process that runs it. */
 @Timeout(60)
@@ -53,6 +54,31 @@ class CrashingMessageTests {
             assertThat(letter.attempts()).isEqualTo(expectedCrashes);
             assertThat(letter.cause()).hasMessageContaining("have stopped responding");
         });
+    }
+
+    @ParameterizedTest(name = "its owner stops: {0}")
+    @ValueSource(booleans = {true, false})
+    void markThatOutlastsAnOutageNeitherBlocksNorBlamesItsMessage(boolean doesOwnerStop) {
+        start("worker", false, 2).stop();
+        shop.start("web").publish("b crash");
+        start("worker", false, 2);
+        shop.advance(Duration.ofSeconds(15));
+        Instance owner = shop.start("other", withAttempts(2, perInstanceSubscriber("reports", _ -> {
+            shop.isFailing = "runExclusively"::equals;
+        })));
+        shop.advance(Duration.ofSeconds(1));
+        shop.isFailing = _ -> false;
+        shop.advance(Duration.ofSeconds(1));
+        if (doesOwnerStop) {
+            owner.stop();
+        }
+
+        shop.start(
+                "worker", withAttempts(2, perInstanceSubscriber("reports", message -> handled.add(message.payload()))));
+        shop.drain();
+
+        assertThat(crashes).isOne();
+        assertThat(handled).containsExactly("b crash");
     }
 
     private Instance start(String node, boolean isOncePerApplication, int attempts) {
