@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
  */
 final class BacklogCrashes {
 
+    static final int MAX_MARKED_MESSAGES = 16;
+
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
-    private static final int MAX_MARKED_MESSAGES = 16;
 
     /** What happens with a message. */
     sealed interface Decision {}
@@ -44,10 +45,6 @@ final class BacklogCrashes {
         this.retry = retry;
         this.deliveries = invoker.context.store().deliveries();
         this.limit = new CrashLimit(invoker.subscriber.options().attempts());
-    }
-
-    static long lastMarkedPosition(long start, long head) {
-        return Math.min(head, start + MAX_MARKED_MESSAGES);
     }
 
     Decision begin(LogEntry entry, long lastMarkedPosition) {

@@ -107,7 +107,7 @@ final class InstanceListener<T> implements LogListener {
             done = new Gap(savedPosition, savedPosition, null);
             checkedPosition = 0;
             isLogReplaced = false;
-            long markUpTo = BacklogCrashes.lastMarkedPosition(instanceCursor.position(), headCursor.position());
+            long markUpTo = Math.min(headCursor.position(), savedPosition + BacklogCrashes.MAX_MARKED_MESSAGES);
             startPoint = new StartPoint(sender, listenerCursor.position(), markUpTo);
         } else if (!known.sender().equals(sender)) {
             isLogReplaced = true;

@@ -151,7 +151,8 @@ final class SharedListener<T> implements LogListener {
                 dispatcher.wake(now);
             }
         });
-        return isBehind && !polls;
+        // A message that came after the snapshot was left to a poll if the scan was full, which it may no longer be
+        return !polls && (isBehind || former != null && former.isFull());
     }
 
     /** Runs at the end of each step. Returns the time at which the next step is due. */

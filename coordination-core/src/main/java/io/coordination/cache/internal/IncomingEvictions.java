@@ -3,6 +3,7 @@ package io.coordination.cache.internal;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,7 @@ final class IncomingEvictions {
 
     /** Also applies to a cache that is not in use yet, because its first load may read an older snapshot. */
     private void clearForUnknownKeys(Evictions evictions) {
-        Map.copyOf(evictions.keys).forEach((cache, keys) -> {
+        new LinkedHashMap<>(evictions.keys).forEach((cache, keys) -> {
             if (!keys.keySet().stream()
                     .allMatch(key -> regionsOf(cache).stream().anyMatch(region -> region.recognizes(key)))) {
                 evictions.clear(cache, ClearReason.UNSUPPORTED_KEY);

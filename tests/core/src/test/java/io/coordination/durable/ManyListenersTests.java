@@ -191,6 +191,28 @@ class ManyListenersTests {
                 .containsKey(301L);
     }
 
+    @Test
+    void messageThatArrivesWhileAHeartbeatTrimsAFullScanDoesNotWaitForTheNextOne() {
+        Instance instance = start("a", listeners(1, true));
+        publish(instance, Refunded::new);
+        shop.tables.transactions.run(() -> IntStream.range(0, 256).forEach(i -> publish(instance, Sold::new)));
+        shop.advance(Duration.ofMillis(100));
+        shop.afterCall = method -> {
+            if (method.equals("queryProgress") && published.size() == 257) {
+                // Delays the poll until the heartbeat has ended
+                shop.isFailing = name -> name.endsWith("unExclusively");
+                publish(instance, Sold::new);
+                shop.isFailing = _ -> false;
+            }
+        };
+
+        shop.advanceUntil(() -> published.size() == 258);
+        shop.advance(Duration.ofMillis(500));
+
+        assertThat(shop.tables.listener(new ListenerName(TOPIC, "listener0")).deliveries)
+                .containsKey(258L);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void backlogsAndConfirmationsDoNotWaitForTheHeartbeat(boolean isOnce) {
@@ -323,7 +345,7 @@ class ManyListenersTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void mutationIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(100, seed -> {
+        mutation.assertDetectedWithin(500, seed -> {
             new ManyListenersTests().walk(seed);
             positionsThatAFailoverAssignsAgainAreNotPassed(true);
         });

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -87,6 +88,9 @@ final class SimulatedShop {
 
     /** Decides by the name of a method of the tables whether its call fails. */
     Predicate<String> isFailing = method -> false;
+
+    /** Gets the name of a method of the tables after its call, before the instance sees the result. */
+    Consumer<String> afterCall = _ -> {};
 
     private final LocalLeaseStore lockStore = new LocalLeaseStore(time);
     private long incarnation;
@@ -254,6 +258,8 @@ final class SimulatedShop {
                             return method.invoke(target, arguments);
                         } catch (InvocationTargetException failure) {
                             throw failure.getCause();
+                        } finally {
+                            afterCall.accept(method.getName());
                         }
                     }));
         }
