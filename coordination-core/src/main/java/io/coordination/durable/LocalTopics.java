@@ -8,7 +8,6 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -224,13 +224,11 @@ final class LocalTopics {
             return;
         }
         heartbeatTask.requestAfter(HEARTBEAT_INTERVAL);
-        Map<String, TopicProgress> progressByTopic = new HashMap<>();
         long requestedAt = context.time().nanos();
         List<ListenerName> listeners = allListeners().map(LogListener::name).toList();
         String node = context.self().nodeId();
-        for (TopicProgress progress : context.store().cursors().queryProgress(node, listeners)) {
-            progressByTopic.put(progress.topic(), progress);
-        }
+        Map<String, TopicProgress> progressByTopic = context.store().cursors().queryProgress(node, listeners).stream()
+                .collect(Collectors.toMap(TopicProgress::topic, progress -> progress));
         progressByTopic.forEach(
                 (name, progress) -> find(name).ifPresent(topic -> onProgress(topic, progress, requestedAt)));
         long evictionTimeoutMicros = evictionTimeoutMicros();

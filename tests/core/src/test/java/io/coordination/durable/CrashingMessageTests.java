@@ -5,6 +5,8 @@ import static io.coordination.durable.SimulatedShop.perInstanceSubscriber;
 import static io.coordination.durable.SimulatedShop.withAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.Mutant;
+import io.coordination.Mutation;
 import io.coordination.causal.MessageHandler;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.SimulatedShop.Instance;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +83,14 @@ class CrashingMessageTests {
 
         assertThat(crashes).isOne();
         assertThat(handled).containsExactly("b crash");
+    }
+
+    @Tag("mutations")
+    @Test
+    void mutationIsDetected() {
+        Mutant mutant = Mutant.of(BacklogCrashes.class, "retry.run();", "");
+        new Mutation("a mark is removed only at the first try", ".*must hold in time.*", mutant)
+                .assertDetectedBy(() -> markThatOutlastsAnOutageNeitherBlocksNorBlamesItsMessage(false));
     }
 
     private Instance start(String node, boolean isOncePerApplication, int attempts) {

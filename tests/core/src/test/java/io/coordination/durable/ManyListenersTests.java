@@ -53,9 +53,6 @@ class ManyListenersTests {
     private static final List<Class<? extends Event>> TYPES =
             List.of(Sold.class, Paid.class, Refunded.class, Event.class);
 
-    private static final List<String> FAILING_CALLS =
-            List.of("read", "pass", "assignPositions", "runExclusively", "assignPositionsAndRunExclusively");
-
     private static final PayloadCodec CODEC = new PayloadCodec() {
         @Override
         public byte[] write(Object value) {
@@ -327,7 +324,7 @@ class ManyListenersTests {
                     shop.tables.transactions.run(() -> IntStream.range(0, count).forEach(i -> publish(instance, type)));
                 }
             }
-            shop.isFailing = method -> FAILING_CALLS.contains(method) && random.nextInt(6) == 0;
+            shop.isFailing = _ -> random.nextInt(6) == 0;
             shop.advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 30 : 1_500)));
             shop.isFailing = method -> false;
         }
