@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -31,12 +32,22 @@ class LoggedWarningsTests {
             "--coordination.peers.address=localhost",
             "--logging.pattern.console=%p %m%n");
 
+    /**
+     * A renewal that is unanswered for a twelfth of its lease is rightly logged. So the leases that are held throughout
+     * are long enough to allow the 5 s that any call of the store may take. The others have their default.
+     */
+    private static final Map<String, Object> LEASES = Map.of(
+            "coordination.locks.lease", "10s",
+            "coordination.locks.names.coordination-outbox.lease", "1m",
+            "coordination.election.groups.poller.lease", "1m");
+
     @Test
     @Timeout(300)
     void onlyAKillCausesWarnings() throws Exception {
         FileSystemUtils.deleteRecursively(LOGS);
         try (Applications shop = new Applications("warnings", Store.POSTGRESQL::startDatabase, SETTINGS)) {
             shop.jdbc.execute("create table work (id bigint generated always as identity, feature text, node text)");
+            shop.jdbc.execute("alter database postgres set idle_in_transaction_session_timeout = '10s'");
             start(shop, "old");
             start(shop, "new");
             shop.stop("old");
@@ -56,7 +67,7 @@ class LoggedWarningsTests {
     }
 
     private static void start(Applications shop, String node) throws IOException {
-        shop.start(AllFeaturesInstance.class, node);
+        shop.start(AllFeaturesInstance.class, node, LEASES);
         awaitAllFeatures(shop, node);
     }
 
