@@ -368,10 +368,11 @@ final class InstanceListener<T> implements LogListener {
 
     @Override
     public void resume() {
-        // The next registration determines where to continue, as for a new instance
+        // The next registration determines where to continue. Until then, the task only removes leftover marks.
         startPoint = null;
         waiting = List.of();
         failedAttempts = 0;
         task.resume();
+        task.request();
     }
 }

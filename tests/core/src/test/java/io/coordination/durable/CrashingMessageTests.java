@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message ends each process that runs it. */
 @Timeout(60)
@@ -60,9 +59,9 @@ class CrashingMessageTests {
         });
     }
 
-    @ParameterizedTest(name = "its owner stops: {0}")
-    @ValueSource(booleans = {true, false})
-    void markThatOutlastsAnOutageNeitherBlocksNorBlamesItsMessage(boolean doesOwnerStop) {
+    @ParameterizedTest(name = "its owner is paused meanwhile: {0}, and stops later: {1}")
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void markThatOutlastsAnOutageNeitherBlocksNorBlamesItsMessage(boolean isOwnerPaused, boolean doesOwnerStop) {
         start("worker", false, 2).stop();
         shop.start("web").publish("b crash");
         start("worker", false, 2);
@@ -71,7 +70,12 @@ class CrashingMessageTests {
             shop.isFailing = "runExclusively"::equals;
         })));
         shop.advance(Duration.ofSeconds(1));
+        if (isOwnerPaused) {
+            shop.await(owner.topics.pause());
+            shop.advance(Duration.ofSeconds(1));
+        }
         shop.isFailing = _ -> false;
+        owner.topics.resume();
         shop.advance(Duration.ofSeconds(1));
         if (doesOwnerStop) {
             owner.stop();
@@ -90,7 +94,7 @@ class CrashingMessageTests {
     void mutationIsDetected() {
         Mutant mutant = Mutant.of(BacklogCrashes.class, "retry.run();", "");
         new Mutation("a mark is removed only at the first try", ".*must hold in time.*", mutant)
-                .assertDetectedBy(() -> markThatOutlastsAnOutageNeitherBlocksNorBlamesItsMessage(false));
+                .assertDetectedBy(() -> markThatOutlastsAnOutageNeitherBlocksNorBlamesItsMessage(false, false));
     }
 
     private Instance start(String node, boolean isOncePerApplication, int attempts) {
