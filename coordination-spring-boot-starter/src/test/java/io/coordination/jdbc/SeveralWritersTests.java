@@ -108,6 +108,7 @@ class SeveralWritersTests {
     @Test
     void fallbackWarnsAlthoughReadsWait() {
         setSyncWait(1);
+        new JdbcTemplate(new DriverManagerDataSource(galera)).execute("create database without_tables");
         ApplicationContext application = start(
                 galera.replace("/coordination?", "/without_tables?"),
                 List.of(Orders.class),

@@ -25,7 +25,8 @@ public final class MariaDb {
 
     private static final String VERSION = "11.4.5";
     private static final String GALERA = "/usr/lib/galera/libgalera_smm.so";
-    private static final String URL = "jdbc:mariadb://localhost:%d/%s?user=root&createDatabaseIfNotExist=true";
+    private static final String URL = "jdbc:mariadb://localhost:%d/%s?user=root";
+    private static final String CREATING_URL = URL + "&createDatabaseIfNotExist=true";
 
     private static final PlatformServer<Integer> SERVER =
             new PlatformServer<>("MariaDB", () -> startServer(unpackProgram()), "mariadbd", MariaDb::startServer);
@@ -42,7 +43,7 @@ public final class MariaDb {
     /** Returns the database with the given name. The first connection creates it. */
     public static synchronized MariaDbDataSource database(String name) {
         try {
-            return new MariaDbDataSource(URL.formatted(SERVER.get(), name));
+            return new MariaDbDataSource(CREATING_URL.formatted(SERVER.get(), name));
         } catch (SQLException e) {
             throw new IllegalArgumentException("The name " + name + " must be valid in a JDBC URL.", e);
         }
@@ -67,6 +68,7 @@ public final class MariaDb {
                 "--wsrep-cluster-address=gcomm://",
                 "--wsrep-node-address=127.0.0.1",
                 "--wsrep-provider-options=gcache.size=8M;gmcast.listen_addr=tcp://127.0.0.1:" + FreePort.find());
+        // Galera can reject a commit during DDL, so new connections must not try to create the database
         return URL.formatted(port, "coordination");
     }
 
@@ -98,7 +100,7 @@ public final class MariaDb {
                 // With TLS, the server first generates a certificate, which can take half a minute
                 "--skip-ssl");
         process.start(
-                URL.formatted(freePort, "coordination"),
+                CREATING_URL.formatted(freePort, "coordination"),
                 program,
                 Stream.concat(options, Stream.of(furtherOptions)).toArray(String[]::new));
         return freePort;
