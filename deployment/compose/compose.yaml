@@ -5,7 +5,7 @@
 x-instance: &instance
   image: eclipse-temurin:25-jre
   volumes:
-    - ../../sample-app/target/sample-app-0.7.0.jar:/box-office.jar:ro
+    - ../../sample-app/target/sample-app-0.8.0.jar:/box-office.jar:ro
   depends_on:
     database:
       condition: service_healthy

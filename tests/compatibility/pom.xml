@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.coordination</groupId>
         <artifactId>coordination-tests</artifactId>
-        <version>0.7.0</version>
+        <version>0.8.0</version>
     </parent>
 
     <artifactId>coordination-compatibility</artifactId>

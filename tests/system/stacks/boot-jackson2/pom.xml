@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.coordination</groupId>
         <artifactId>coordination-stacks</artifactId>
-        <version>0.7.0</version>
+        <version>0.8.0</version>
     </parent>
 
     <artifactId>coordination-stack-jackson2</artifactId>

@@ -16,7 +16,8 @@ record Format(int version, String release) {
             new Format(3, "0.3"),
             new Format(4, "0.4"),
             new Format(5, "0.5"),
-            new Format(6, "0.6"));
+            new Format(6, "0.6"),
+            new Format(7, "0.7"));
 
     static Format latest() {
         return ALL.get(ALL.size() - 1);

@@ -222,6 +222,19 @@ enum Sample {
             6,
             product -> ResponsesSample.leaveBehind(product),
             product -> ResponsesSample.assertRepeated(product),
+            DataSource.class),
+    REMOVED_STATE(
+            "A removed state",
+            7,
+            product -> StateSamples.remove(product),
+            product -> StateSamples.assertRemoved(product),
+            DataSource.class,
+            RedisConnectionFactory.class),
+    USER_RESULT(
+            "A result that names its user",
+            7,
+            product -> UserResultSample.pay(product),
+            product -> UserResultSample.assertOnlyItsUserGetsIt(product),
             DataSource.class);
 
     final int firstFormat;

@@ -19,6 +19,7 @@ import io.coordination.state.TransitionBuilder.Work;
 import io.coordination.state.TransitionStatus;
 import io.coordination.time.Moment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,6 +33,8 @@ final class StateSamples {
     private static final String ABANDONED_KEY = "19";
 
     private static final String REPEATED_KEY = "20";
+    private static final String REMOVED_KEY = "21";
+    private static final String REUSED_KEY = "22";
     private static final long PAYMENT_TOKEN_BASE = 1_783_000_000_000_000L;
 
     private enum Order {
@@ -65,25 +68,63 @@ final class StateSamples {
     private StateSamples() {}
 
     static void pack(Product product) throws Exception {
-        changeParcel(product, Parcel.NEW, Parcel.PACKED);
+        changeParcel(product, "1", Parcel.NEW, Parcel.PACKED);
     }
 
     static void assertPacked(Product product) throws Exception {
-        changeParcel(product, Parcel.PACKED, Parcel.SENT);
+        changeParcel(product, "1", Parcel.PACKED, Parcel.SENT);
     }
 
-    private static void changeParcel(Product product, Parcel from, Parcel to) throws Exception {
-        StateDefinition<Parcel, Event> parcels = StateDefinition.<Parcel, Event>named("parcel")
+    /** Removes two sent parcels, and uses the key of one for a new parcel. */
+    static void remove(Product product) throws Exception {
+        for (String key : List.of(REMOVED_KEY, REUSED_KEY)) {
+            changeParcel(product, key, Parcel.NEW, Parcel.PACKED);
+            changeParcel(product, key, Parcel.PACKED, Parcel.SENT);
+            try (StateManagers managers = StateManagers.create()) {
+                new SharedStates(managers, product.states()).remove(parcelDefinition(), key);
+            }
+        }
+        changeParcel(product, REUSED_KEY, Parcel.NEW, Parcel.PACKED);
+    }
+
+    static void assertRemoved(Product product) throws Exception {
+        assertThat(product.states().load("parcel", REMOVED_KEY))
+                .as("removed state")
+                .isNull();
+        changeParcel(product, REMOVED_KEY, Parcel.NEW, Parcel.PACKED);
+
+        String entity = entityOfParcel(product, REUSED_KEY);
+        changeParcel(product, REUSED_KEY, Parcel.PACKED, Parcel.SENT);
+        assertThat(entityOfParcel(product, REUSED_KEY))
+                .as("entity after a change")
+                .startsWith(".")
+                .isEqualTo(entity);
+    }
+
+    /** Returns the part of the stamp that tells an entity from a removed one with the same key. */
+    private static String entityOfParcel(Product product, String key) throws Exception {
+        return Objects.requireNonNull(product.states().load("parcel", key))
+                .stamp()
+                .substring(0, 8);
+    }
+
+    private static void changeParcel(Product product, String key, Parcel from, Parcel to) throws Exception {
+        try (StateManagers managers = StateManagers.create()) {
+            AtomicStateManager<Parcel, Event> parcel =
+                    new SharedStates(managers, product.states()).of(parcelDefinition(), key);
+
+            assertThat(parcel.state()).isEqualTo(from);
+            parcel.transitionTo(to).orThrow();
+        }
+    }
+
+    private static StateDefinition<Parcel, Event> parcelDefinition() {
+        return StateDefinition.<Parcel, Event>named("parcel")
                 .initial(Parcel.NEW)
                 .ends(Parcel.SENT)
                 .transition(Parcel.NEW, Parcel.PACKED)
                 .transition(Parcel.PACKED, Parcel.SENT)
                 .build();
-        try (StateManagers managers = StateManagers.create()) {
-            AtomicStateManager<Parcel, Event> parcel = new SharedStates(managers, product.states()).of(parcels, "1");
-            assertThat(parcel.state()).isEqualTo(from);
-            parcel.transitionTo(to).orThrow();
-        }
     }
 
     static void change(Product product) throws Exception {

@@ -1,0 +1,447 @@
+-- Creates all tables of Coordination, unless they exist.
+
+create table if not exists coordination_lock (
+    id varchar(64) not null primary key,
+    lock_name varchar(512) not null,
+    lock_key varchar(512) not null,
+    owner varchar(192) not null,
+    ticket bigint not null,
+    thread varchar(128) not null,
+    token_base bigint not null,
+    lease_until bigint not null,
+    next_owner varchar(192) not null,
+    next_ticket bigint not null,
+    others_wait integer not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_fence (
+    id varchar(64) not null primary key,
+    lock_name varchar(512) not null,
+    lock_key varchar(512) not null,
+    token bigint not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_inbox (
+    id varchar(64) not null primary key,
+    receiver varchar(128) not null,
+    subscriber varchar(128) not null,
+    sender varchar(160) not null,
+    last_number bigint not null
+);
+
+create table if not exists coordination_state (
+    id varchar(64) not null primary key,
+    machine varchar(255) not null,
+    state_key varchar(512) not null,
+    state varchar(255) not null,
+    version bigint not null,
+    token bigint not null,
+    transition_id varchar(36) not null,
+    stamp varchar(36) not null,
+    definition varchar(36) not null,
+    pending_to varchar(255),
+    pending_until bigint not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_outbox (
+    id varchar(64) not null primary key,
+    application varchar(255) not null,
+    owner varchar(192) not null,
+    written_at bigint not null,
+    sender varchar(192),
+    message_number bigint,
+    topic varchar(128) not null,
+    payload text not null
+);
+
+create table if not exists coordination_mailbox (
+    receiver varchar(32) not null,
+    sender varchar(32) not null,
+    packet_number bigint not null,
+    packet varchar(8000) not null,
+    sent_at bigint not null,
+    primary key (receiver, sender, packet_number)
+);
+
+create table if not exists coordination_outbox_log (
+    id varchar(64) not null primary key,
+    topic_id varchar(32) not null,
+    log_position bigint not null,
+    committed_at bigint not null,
+    sender varchar(192) not null,
+    message_number bigint not null,
+    listener varchar(128),
+    node varchar(128),
+    payload text not null,
+    unique (topic_id, log_position, committed_at, message_number, id)
+);
+
+create table if not exists coordination_outbox_cursor (
+    id varchar(32) not null primary key,
+    scope_id varchar(32) not null,
+    kind varchar(8) not null,
+    topic varchar(128) not null,
+    listener varchar(128) not null,
+    node varchar(192) not null,
+    log_position bigint not null,
+    seen_at bigint not null,
+    unique (scope_id, id)
+);
+
+create table if not exists coordination_outbox_delivery (
+    listener_id varchar(32) not null,
+    log_position bigint not null,
+    key_id varchar(32) not null,
+    primary key (listener_id, log_position),
+    unique (key_id, log_position)
+);
+
+create table if not exists coordination_outbox_key (
+    id varchar(32) not null primary key,
+    listener_id varchar(32) not null,
+    owner varchar(192) not null,
+    due_at bigint not null,
+    failed_position bigint not null,
+    attempts bigint not null,
+    unique (listener_id, due_at, id)
+);
+
+create table if not exists coordination_outbox_dead_letter (
+    id varchar(36) not null primary key,
+    scope_id varchar(32) not null,
+    failed_at bigint not null,
+    topic varchar(128) not null,
+    listener varchar(128) not null,
+    node varchar(128) not null,
+    sender varchar(192) not null,
+    message_number bigint not null,
+    attempts bigint not null,
+    error varchar(2000) not null,
+    payload text not null,
+    unique (scope_id, failed_at, id)
+);
+
+create table if not exists coordination_operation (
+    id varchar(38) not null primary key,
+    call_id varchar(38) not null unique,
+    scope_id varchar(16) not null,
+    state varchar(8) not null,
+    due_at bigint not null,
+    owner varchar(20) not null,
+    tries bigint not null,
+    crashes bigint not null,
+    problem varchar(2000) not null,
+    attempt_id varchar(38) not null,
+    name varchar(1536) not null,
+    operation_id varchar(1600) not null,
+    operation_key varchar(1536) not null,
+    node varchar(768) not null,
+    started_at bigint not null,
+    has_rollback bigint not null,
+    rollback_timeout bigint not null,
+    fingerprint varchar(64) not null,
+    locks text not null,
+    arguments text not null,
+    unique (scope_id, state, due_at, id)
+);
+
+create table if not exists coordination_operation_end (
+    id varchar(38) not null primary key,
+    outcome varchar(8) not null,
+    excluded text not null,
+    result text not null
+);
+
+create table if not exists coordination_operation_lock (
+    id varchar(70) not null primary key,
+    scope_id varchar(16) not null,
+    lock_id varchar(32) not null,
+    root_id varchar(38) not null,
+    lock_name varchar(3072) not null,
+    unique (scope_id, lock_id, id)
+);
+
+create table if not exists coordination_operation_owner (
+    id varchar(20) not null primary key,
+    expires_at bigint not null
+);
+
+create table if not exists coordination_job (
+    id varchar(64) not null primary key,
+    job_name varchar(512) not null,
+    version bigint not null,
+    state text not null,
+    history varchar(5000) not null,
+    application varchar(255)
+);
+
+create table if not exists coordination_outbox_timer (
+    id varchar(32) not null primary key,
+    scope_id varchar(32) not null,
+    due_at bigint not null,
+    stamp varchar(32) not null,
+    topic varchar(128) not null,
+    timer_id varchar(255) not null,
+    tenant varchar(256) not null,
+    headers text not null,
+    payload text not null,
+    unique (scope_id, due_at, stamp)
+);
+
+-- Changes coordination_fence, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_fence''::regclass and attname = ''used_at'') = 0 then alter table coordination_fence add column used_at bigint; end if; end';
+
+-- Changes coordination_outbox, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox add column headers text; end if; end';
+
+-- Changes coordination_outbox_log, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_log''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_log add column headers text; end if; end';
+
+-- Changes coordination_outbox_dead_letter, unless that has been done.
+do 'begin if (select count(*) from pg_attribute where attrelid = ''coordination_outbox_dead_letter''::regclass and attname = ''headers'') = 0 then alter table coordination_outbox_dead_letter add column headers text; end if; end';
+
+create table if not exists coordination_fence_marker (
+    id bigint not null primary key,
+    stamp bigint not null,
+    used_at bigint not null
+);
+insert into coordination_lock values ('f633474e248cb7405d4cfff6837752d48a983485287bafd847b3b81fb977fa73', 'Sitz für 界 🔑', '''1''; -- "\" %_:{}?', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204619887', 1799491204619887, 4953091204620932, '', 0, 0, 'box-office');
+insert into coordination_lock values ('988181fa96625184742e16803805a5ed9ce13e29acad379166f561debe4498a2', 'backup', '', 'Kasse Süd/1783000100000@1783000000000003', 1783000000000003, 'worker', 1799491204714061, 4953091204714062, '', 0, 0, 'bar f?r ?G?ste?');
+insert into coordination_lock values ('ca62a25f24825c518adb9a1d1c1bea7629d68ab2ff14cab35978d049df4510b4', 'backup', '', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204711296', 1799491204711296, 4953091204711954, '', 0, 0, 'box-office');
+insert into coordination_lock values ('179461d4e198e99e8e87be99739ee601679d176b1020aec7571f0d526a255627', 'billing', 'north', 'box-a/1783000000000@1799491204730982', 1799491204730982, 'main', 1799491204731519, 4953091204733132, '', 0, 0, 'box-office');
+insert into coordination_lock values ('i01ce41d05894cf21b9b95b585aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa', 'coordination-instance', 'AWoaMiHp+5z73rafsqbwCCwBGTY9JQ06yr6tY7SaqNwf26Fl5VRjO1JC5GuMzaeeKy13TpUtS+zwUfV8Dyl6PO5dtjE6118L+3kND2p2fROBthIEFSbaYMzaWLXZcQolT1iViX1smrNr9InIFT4MqymgynwGwHOzRUCSL3PsqwDz5nVu9Vc9hie9G1AZvxoHdITpU4WgMan7KsOcVO8bewbU/pCdH1NsYllQkHMnNrwMJ9NSW21UBZJvXltZPiEnGUJUa3y0j4B2BtEkHm7g/SBF2zHKN2Fr2PRFH6smDZQbwL0bSpZN7ymZCy727HpbvtOcipk7c2bq4ZNGEVM3pvi0rUauIPWGDLF/sXV7T15V9lzaae9/SX7ayOE=', '', 0, '', 1799491204721022, 4953091204721024, 'box-a/1783000000000', 0, 0, null);
+insert into coordination_lock values ('i1129e82120b98b93920035705ffffffffffffffffffffffffffffffff', 'coordination-instance', '1 staging', '', 0, '', 1799491204660856, 4953091204660857, 'box-a/1783000000000', 0, 0, null);
+insert into coordination_lock values ('i82e9537a76f76259e0d5519150123456789abcdef0123456789abcdef', 'coordination-instance', '1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= 0123456789abcdef0123456789abcdef ws://[::1]:4711 ws://127.0.0.1:4711', '', 0, '', 1799491204660098, 4953091204660104, 'Kasse Süd/1783000100000', 0, 0, null);
+insert into coordination_lock values ('i82e9537a76f76259e0d551915eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee', 'coordination-instance', '1 expired', '', 0, '', 1799491204660509, 222691204660511, 'box-a/1783000000000', 0, 0, null);
+insert into coordination_lock values ('naa66f8370b82328a7e9be59333a1ac160d3599d2c9d44ced', 'coordination-node-id', 'Kasse Süd', '', 0, '', 1799491204734738, 4953091204734740, '0123456789abcdef0123456789abcdef', 0, 0, null);
+insert into coordination_lock values ('3269ce21ee53017031c27ce7eb7a667fb02af5f54da68c6086e66c8d537c4b9d', 'coordination-outbox', 'box-a/1799491208113', '', 1799491208160108, 'coordination-outbox-1', 1799491208166240, 1799491208185927, '', 0, 0, 'headers');
+insert into coordination_lock values ('6609497f07e573585a6931260679779e43d166f179c47de325fe5c7ac29325b6', 'coordination-outbox', 'box-a/1799491208719', '', 1799491208783169, 'coordination-outbox-1', 1799491208790922, 1799491208808775, '', 0, 0, 'crashes');
+insert into coordination_lock values ('7eedb522921a393f6d1ae00c05165fbec403e7d5610e4e458cb2e4bd91a53214', 'coordination-outbox', 'box-a/1799491205725', '', 1799491205762363, 'coordination-outbox-1', 1799491205763323, 1799491207777160, '', 0, 0, 'paused-listener');
+insert into coordination_lock values ('869823079009e39b0a2f9993e544a4979c6c0e45cdec999283e1adaf74f874f1', 'coordination-outbox', 'box-a/1799491208551', '', 1799491208597703, 'coordination-outbox-1', 1799491208599980, 1799491208626591, '', 0, 0, 'crashes');
+insert into coordination_lock values ('8df7a73ea64ebb429b1551270f3cd6b977d1617b4b4cb8acef9d4f8fda2f859e', 'coordination-outbox', 'box-a/1799491209100', '', 1799491209149852, 'coordination-outbox-1', 1799491209151328, 1799491209160156, '', 0, 0, 'classes');
+insert into coordination_lock values ('a8513fa50cc5749340d0d411ad3c2fc06267907123d96b2451cd769e8e49d06b', 'coordination-outbox', 'box-a/1799491208261', '', 1799491208305247, 'coordination-outbox-1', 1799491208306290, 1799491208324613, '', 0, 0, 'headers');
+insert into coordination_lock values ('aa2cce679a3accba13150a817511544f780beba0b4dd0b43ecec5465bba89316', 'coordination-outbox', 'box-a/1799491205603', '', 1799491205648137, 'coordination-outbox-1', 1799491205651221, 1799491205655313, '', 0, 0, 'paused-listener');
+insert into coordination_lock values ('cd9884e95f2a770922cb60d1a35ae44c077576542edf68c4b61d8340e180f69e', 'coordination-outbox', 'box-a/1799491209231', '', 1799491209266545, 'coordination-outbox-1', 1799491209269447, 1799491209284209, '', 0, 0, 'classes');
+insert into coordination_lock values ('cfb7ad1f3bba5d4de6b96ba7a30265448b18afa7a8578dbde84726fc3eb0c51e', 'coordination-outbox', 'box-a/1799491208894', '', 1799491208986180, 'coordination-outbox-1', 1799491209001138, 1799491209019723, '', 0, 0, 'crashes');
+insert into coordination_lock values ('fded8f6868d948d989b5ceb6d3d7899c6efe574ce38db1d5a66ebcdab61f687b', 'coordination-outbox', 'box-a/1799491205379', '', 1799491205416391, 'coordination-outbox-1', 1799491205418053, 1799491205432042, '', 0, 0, 'timers');
+insert into coordination_lock values ('w6316daa953495a696708299b28603351c8ad4cfb662f3498f6c52e5458a9a28', 'coordination-waiter', '6316daa953495a696708299b286033cf7f41d93b022a92f97b274df0c763bb42', 'Kasse Süd/1783000100000@1783000000000003', 1783000000000003, '', 1799491204626211, 1799491204626211, '', 0, 0, 'box-office');
+insert into coordination_lock values ('wb1e2a7a0254142a5fcb42e7b6d1bf4517ffca4011834336702c2f0ae8a9a708', 'coordination-waiter', 'b1e2a7a0254142a5fcb42e7b6d1bf4e06df58fade69337294e1a425ef65c4778', 'Kasse 2/1783000000000@1783000000000002', 1783000000000002, '', 1799491204718011, 1799491204718012, '', 0, 0, 'box-office');
+insert into coordination_lock values ('wb1e2a7a0254142a5fcb42e7b6d1bf45a992095a1f360995e81bc8189ffcd9da', 'coordination-waiter', 'b1e2a7a0254142a5fcb42e7b6d1bf4e06df58fade69337294e1a425ef65c4778', 'Kasse 3/1783000000000@1783000000000003', 1783000000000003, '', 1799491204717390, 1799491204717390, '', 0, 0, 'box-office');
+insert into coordination_lock values ('coordination-wake-up-key', 'coordination-wake-up-key', '5dceac69bd9519060be73ad007418b420496120ff8f8d7ab589c52f40935aab8', '', 0, '', 9223372036854775807, 0, '', 0, 0, null);
+insert into coordination_lock values ('064d5411517e64b92f89d0c6e415c8211ba882a92ad8e1c4378edce94487e22e', 'expired', '1', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker', 1799491204627322, 222691204627322, '', 0, 0, 'box-office');
+insert into coordination_lock values ('002a8c306dfc6a295afd41d21d06c20f51c529c0cfe149f9953ef370603c0340', 'exports', 'Süd 🔑', 'Kasse Süd/1783000100000@1', 1, 'worker', 1799491204726387, 4953091204726390, '', 0, 0, 'box-office');
+insert into coordination_lock values ('914f1e1818c97658d41f14b514b2d995cff31f5592e6b97c85667fad38590c60', 'exports', 'Süd 🔑#permit-2', 'Kasse Süd/1783000100000@2', 2, 'worker', 1799491204729862, 4953091204729864, '', 0, 0, 'box-office');
+insert into coordination_lock values ('2ee2d81b0258ea599950d76b0827079ed28357df11f7ccf5d8131f6393c0c46e', 'leader', 'expiry', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204628347', 1799491204628347, 4953091204628867, '', 0, 0, 'box-office');
+insert into coordination_lock values ('ecbe403d20982821ba5158e7ac6a22b549bebe59a12f150d98ff8c558dbfef76', 'nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn', 'ääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääää', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204622304', 1799491204622304, 4953091204622931, '', 0, 0, 'box-office');
+insert into coordination_lock values ('6316daa953495a696708299b286033cf7f41d93b022a92f97b274df0c763bb42', 'queue', '1', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204624248', 1799491204624248, 4953091204624841, 'Kasse Süd/1783000100000@1783000000000002', 1783000000000002, 3, 'box-office');
+insert into coordination_lock values ('b1e2a7a0254142a5fcb42e7b6d1bf4e06df58fade69337294e1a425ef65c4778', 'queue für 界', '🔑 3', 'Kasse 0/1783000000000@1783000000000000', 1783000000000000, 'worker', 1799491204716167, 4953091204716167, 'Kasse 1/1783000000000@1783000000000001', 1783000000000001, 3, 'box-office');
+insert into coordination_lock values ('29f1f46974c9b8059f9179a0fb989837f46280c12baa2e4856158ecbe3cb05ac', 'report', '', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204605078', 1799491204605078, 4953091204608656, '', 0, 0, 'box-office');
+insert into coordination_lock values ('071749329772546b9d6b4483019d212361ca70b1c6bf13e0df4e3d55a74c07ee', 'seat', 'A-12 ', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204617236', 1799491204617236, 4953091204618254, '', 0, 0, 'box-office');
+insert into coordination_lock values ('c725c088a11d271fe252e212e22f1c437c0cfecb5576fe5200d0f074cf37a561', 'seat', 'A-12', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204611098', 1799491204611098, 4953091204612269, '', 0, 0, 'box-office');
+insert into coordination_lock values ('f9cf894d109aa53e7bc66dda71b23f83e02c66536d788336789fbe6709a23c64', 'seat', 'a-12', 'box-a/1783000000000@1783000000000001', 1783000000000001, 'worker é, token 1799491204614289', 1799491204614289, 4953091204615689, '', 0, 0, 'box-office');
+insert into coordination_lock values ('614a78131d01df0d6bfcf5f1ca429d0d6d12e482bcb3d729661799950546a492', 'wanted', '🔑 4', 'Kasse 0/1783000000000@+1783000000000000', 1783000000000000, 'worker', 1799491204719493, 4953091204719494, 'Kasse 1/1783000000000@+1783000000000001', 1783000000000001, 0, 'box-office');
+insert into coordination_fence values ('f633474e248cb7405d4cfff6837752d48a983485287bafd847b3b81fb977fa73', 'Sitz für 界 🔑', '''1''; -- "\" %_:{}?', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('d4e98a016c075086c48149e7f29dd96baff8e53c7f79295dc3488fee07ef8448', 'account', 'later ''界'' 🔑', 3457322197031621632, 'fenced-transactions', 1799491208040);
+insert into coordination_fence values ('f9368956c1cdf6ae27f9e7cf2a8221ccbc82abab7df5488375b552d8f412fc96', 'account', 'earlier ''界'' 🔑', 228035797021642752, 'fenced-transactions', 1799491208033);
+insert into coordination_fence values ('a43bd39bb8e8d8da441c401351d1cdb9c028d45dc1fc9cd57e10ba224309743a', 'billing', '', 1842678996877543424, 'paused-job', 1799448007893);
+insert into coordination_fence values ('ecbe403d20982821ba5158e7ac6a22b549bebe59a12f150d98ff8c558dbfef76', 'nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn', 'ääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääääää', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('29f1f46974c9b8059f9179a0fb989837f46280c12baa2e4856158ecbe3cb05ac', 'report', '', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('071749329772546b9d6b4483019d212361ca70b1c6bf13e0df4e3d55a74c07ee', 'seat', 'A-12 ', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('c725c088a11d271fe252e212e22f1c437c0cfecb5576fe5200d0f074cf37a561', 'seat', 'A-12', 9223372036854774783, 'box-office', null);
+insert into coordination_fence values ('f9cf894d109aa53e7bc66dda71b23f83e02c66536d788336789fbe6709a23c64', 'seat', 'a-12', 9223372036854774783, 'box-office', null);
+insert into coordination_inbox values ('16825dbdd937846db1a3665e257419a17cd5eaf8a971e4582b0774961f88ab6b', 'box-a', 'shipments', 'box-a/4611687801427387904', 7);
+insert into coordination_inbox values ('4e42c65e5cfd3e767d92a471470f37ac4813861d57aac2c306a46d376bd06e9c', 'box-a', 'sums für ''Kasse''', 'Kasse Süd/1783000100000', 4);
+insert into coordination_inbox values ('78c1e94a6b0646b17705eeca0b50c9726187a13c0c548f256cfe596d215fe7a7', 'box-a', 'sums für ''Kasse''', 'box-a/1783000000000', 9223372036854775806);
+insert into coordination_inbox values ('e799aeb50bca5ba0d218ced932987c557a933811f18dd885a4789219ecfc28e2', 'box-a', 'mails', 'Kasse Süd/1783000100000', 4);
+insert into coordination_inbox values ('f72194bea632538c32feb6cf3e4343ebbe55bd5b8458c4e6be426bffb517df3e', 'box-a', 'mails', 'box-a/1783000000000', 9223372036854775806);
+insert into coordination_inbox values ('bb880b486b34f043c9f449b323a6cdf6edae2b1aa6b4041a9b9163c832b4c5c1', 'box-c', 'mails', 'box-c/4611686018427387905', 6);
+insert into coordination_inbox values ('e143d62f3fe2195cf252b297166ff46bc5a59b1f657c68b8cb2597fd928c4d1e', 'box-c', 'mails', 'box-c/1', 5);
+insert into coordination_inbox values ('u82e9537a76f76259e0d55195bb880b486b34f043c9f449b323a6cdf6edae2b1', 'coordination-last-use', 'bb880b486b34f043c9f449b323a6cdf6edae2b1aa6b4041a9b9163c832b4c5c1', 'STORE/6', 222691204738513);
+insert into coordination_inbox values ('u82e9537a76f76259e0d55195e143d62f3fe2195cf252b297166ff46bc5a59b1', 'coordination-last-use', 'e143d62f3fe2195cf252b297166ff46bc5a59b1f657c68b8cb2597fd928c4d1e', 'PROCESS/5', 222691204738029);
+insert into coordination_state values ('0464a9aa948df8ed8f9282283148d3744ccf610149fdccfe17a7873bc3eaaeaa', 'Bestellung für 界', '18', 'PAID', 1, 0, '.UPQL/z5TCxCSITSWWRB2511495fa559', '.UPQL/z57snW4uM69Iwr5ccb79c16ef9', '2924311e-ee0b-3844-a521-e0302dd9cc3e', 'ISSUED', 4953091204639675, 'box-office');
+insert into coordination_state values ('848af0200ca0601f5fbba3acce6b5fe1130189e258d0e3d58e12bf81a1fa31b8', 'Bestellung für 界', '19', 'PAID', 1, 0, '.EMf9StesPlplrD+sX9u2511495fa559', '.EMf9SteTolrQ0r2Xcvf5ccb79c16ef9', '2924311e-ee0b-3844-a521-e0302dd9cc3e', 'ISSUED', 222691204644026, 'box-office');
+insert into coordination_state values ('8dd2c1b06347b09310005fc6b4c9994c2fa3c93f83fa7997e161d88931444dfd', 'Bestellung für 界', '17 ''\'' 🔑', 'PAID', 1, 1825792000000000000, '.wdjuxrnJofDHSvz0Lsk2511495fa559', '.wdjuxrnJofDHSvz0Lsk2511495fa559', '2924311e-ee0b-3844-a521-e0302dd9cc3e', null, 1799491204632902, 'box-office');
+insert into coordination_state values ('45844a7b21622ac3e546bfb5e9dc81a435f20377dffc1085feb25d41f214031f', 'parcel', '1', 'in Arbeit', 1, 0, '.8YseyIvjR5MCvcuPiSUbac663a3fc3e', '.8YseyIvjR5MCvcuPiSUbac663a3fc3e', '71ee7c57-d1a4-3ba2-b71e-264fa3848460', null, 1799491204634998, 'box-office');
+insert into coordination_state values ('80304f9284b8e25a9e160b55d6fede1811a7d905a398d6ef7ad8a727128e8b5a', 'parcel', '22', 'in Arbeit', 1, 0, '.RgGSvc/OaN8OD9NyrU6bac663a3fc3e', '.RgGSvc/OaN8OD9NyrU6bac663a3fc3e', '71ee7c57-d1a4-3ba2-b71e-264fa3848460', null, 1799491209427344, 'box-office');
+insert into coordination_state values ('37083631f165227226af96393c7bf5e315b2510c72484adfe476b8a8acba236a', 'reservation', 'open ''界'' 🔑', 'RESERVED', 0, 0, '.i67TlMqt5A12L+FF+uxb75cad162827', '.+/dsSo68YsndkWAqz3x', '97933c4f-e450-3389-9490-7c67b40d7850', null, 1799491205539871, 'state-timeouts');
+insert into coordination_state values ('bd1eea21373c03f6b425ed613a33e98b5df603d09e03093ec0a82ed47d6de170', 'reservation', 'overdue ''界'' 🔑', 'RESERVED', 0, 0, '.yWecDitwRb8L/usnZYUb75cad162827', '.wyFBgN+fEvXbFnvzT3J', '97933c4f-e450-3389-9490-7c67b40d7850', null, 1799491205536061, 'state-timeouts');
+insert into coordination_outbox values ('2772bd4bc66b:log:000664a0b209e0778511241f2322eff5', 'archive', 'box-a/1783000000000', 1799491204800631, null, null, 'Verkäufe ''heute''', 'AP9cCg==', '');
+insert into coordination_outbox values ('0be138b9-f82e-4925-b138-7f994d6ad717', 'bar', 'box-a/1783000000000', 1799491204706581, null, null, 'Verkäufe ''heute''', 'eyJzZWF0Ijoi55WMIPCflJEifQ==', '');
+insert into coordination_outbox values ('58e16a84-e499-4cdb-b894-08789f114638', 'box-office', 'box-a/1783000000000', 1799491204686761, null, null, 'Verkäufe ''heute''', 'AP9cCg==', '');
+insert into coordination_outbox values ('681ab6a0-71c2-4aec-a801-8bd9976d5e4f', 'box-office', 'box-a/1783000000000', 1799491204683541, 'box-a/4611687801427387904', 7, 'Verkäufe ''heute''', 'eyJzZWF0Ijoi55WMIPCflJEifQ==', '');
+insert into coordination_outbox values ('82208d6c-8ddd-421f-910b-92b9281820d9', 'kiosk', 'box-a/1783000000000', 1799491208340137, null, null, 'Verkäufe ''heute''', 'AP9cCg==', 'AgVlbXB0eQAGdGVuYW50CVPDvGQg8J+UkQ==');
+insert into coordination_mailbox values ('0123456789abcdef0123456789abcdef', '9b7b4d06105cbe90da15052666f933f3', 1, 'first AAE+/w==', 1799491204709215);
+insert into coordination_mailbox values ('0123456789abcdef0123456789abcdef', '9b7b4d06105cbe90da15052666f933f3', 2, 'second ', 1799491204709474);
+insert into coordination_outbox_log values ('05c8b37331fa:log:000664a0b20c6b66ba4eeb45ec28aea4', '056d6e7617d43973b1fce4b681f413a1', 4, 1799491204970086, 'Kasse Süd/1799491204873', 1799491204967270, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo0fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:000664a0b20c79999863009e80d75fd2', '056d6e7617d43973b1fce4b681f413a1', 5, 1799491204971320, 'Kasse Süd/1799491204873', 1799491204970905, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo1fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:000664a0b20c7d62a12601d83308c7ff', '056d6e7617d43973b1fce4b681f413a1', 6, 1799491204972126, 'Kasse Süd/1799491204873', 1799491204971874, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo2fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:000664a0b20c8015a730d15d6385379f', '056d6e7617d43973b1fce4b681f413a1', 7, 1799491204972782, 'Kasse Süd/1799491204873', 1799491204972565, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBFIiwibnVtYmVyIjo3fQ==', 'BBRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('05c8b37331fa:log:000664a0b20eacfab3e579f4d12b68c3', '056d6e7617d43973b1fce4b681f413a1', 8, 1799491205118805, 'box-b/1799491205076', 1799491205115130, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBEIiwibnVtYmVyIjo4fQ==', 'AxRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUSY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUEU2FsZQ==');
+insert into coordination_outbox_log values ('05c8b37331fa:log:000664a0b20ebfbdaa256a583053fc10', '056d6e7617d43973b1fce4b681f413a1', 9, 1799491205120263, 'box-b/1799491205076', 1799491205119933, null, null, 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBFIiwibnVtYmVyIjo5fQ==', 'AxRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUSY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUEU2FsZQ==');
+insert into coordination_outbox_log values ('again:4a9b5082-770b-33f3-9035-f0cb2753e7f9', '056d6e7617d43973b1fce4b681f413a1', 10, 1799491205127524, 'Kasse Süd/1799491204873', 1799491204948667, 'shipping', '', 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBDIiwibnVtYmVyIjozfQ==', 'BRRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABBjb29yZGluYXRpb24ta2V5ElJlaWhlICfnlYwnIPCflJEgQxJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_outbox_log values ('4efa327c6323:log:000664a0b243e93d86877f1cc279c4b0', '06ac3be2bee4d8bc8fc9110fa964389c', 1, 1799491208605353, 'box-a/1799491208551', 1799491208603965, null, null, 'aHVnZS5wbmc=', '');
+insert into coordination_outbox_log values ('3c5ff5860bea:log:000664a0b23f783cb7b95e285d388603', '4ae4f5b48d77b174aa591085985d993c', 2, 1799491208315315, 'box-a/1799491208261', 1799491208312892, null, null, 'eyJzZWF0IjoiQS0yIiwicHJpY2UiOjF9', 'BQdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczosaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5IZWFkZXJzU2FtcGxlJFJlZnVuZGVkEmNvb3JkaW5hdGlvbi1ub3RlcwF2EWNvb3JkaW5hdGlvbi10eXBlCFJlZnVuZGVkBnRlbmFudAlTw7xkIPCflJE=');
+insert into coordination_outbox_log values ('3c5ff5860bea:log:000664a0b23f99179270fe09aaa8a3da', '4ae4f5b48d77b174aa591085985d993c', 3, 1799491208321890, 'box-a/1799491208261', 1799491208321303, null, null, 'eyJzZWF0IjoiQS0yIiwicHJpY2UiOjEyLjUwfQ==', 'BQdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5IZWFkZXJzU2FtcGxlJFNvbGQSY29vcmRpbmF0aW9uLW5vdGVzBXY7LmI7EWNvb3JkaW5hdGlvbi10eXBlBFNvbGQGdGVuYW50CVPDvGQg8J+UkQ==');
+insert into coordination_outbox_log values ('f31e6b186a2c:log:000664a0b23727108be1bf58fedee051', '874d3fc798b11e4daeaf54db9af00685', 1001, 1799491207770466, 'box-a/1799491205725', 1799491207767824, null, null, 'QS0xMg==', '');
+insert into coordination_outbox_log values ('2772bd4bc66b:log:000664a0b209e0778511241f2322eff5', 'cf6ed12c2c86c9c765ee3f5d9ff2b06f', 0, 1799491204815798, 'box-a/1783000000000', 1799491204800631, null, null, 'AP9cCg==', '');
+insert into coordination_outbox_log values ('869fc5b6c3722fd2b712cbf43add1022', 'cf6ed12c2c86c9c765ee3f5d9ff2b06f', 0, 1799491204818308, 'Kasse Süd/4611687801427487904', 7, null, null, 'AQID', null);
+insert into coordination_outbox_log values ('af381028024e:log:000664a0b24e2120bf91959b3785237f', 'e3d5b237e75f1e61bfb1a1f113668ab3', 1, 1799491209275100, 'box-a/1799491209231', 1799491209273632, null, null, 'eyJjb250ZW50Ijp7InBhcmNlbCI6IjIifX0=', 'BBRjb29yZGluYXRpb24tY2xhc3Nlc4oBLGlvLmNvb3JkaW5hdGlvbi5jb21wYXRpYmlsaXR5LmRhdGEuUGF5bG9hZENsYXNzZXNTYW1wbGUkRW52ZWxvcGUKL0VudmVsb3BlLjAsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRMb3N0FWNvb3JkaW5hdGlvbi1kZWNsYXJlZAASY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUIRW52ZWxvcGU=');
+insert into coordination_outbox_log values ('af381028024e:log:000664a0b24e307cb7eefb3a8377666e', 'e3d5b237e75f1e61bfb1a1f113668ab3', 2, 1799491209277884, 'box-a/1799491209231', 1799491209277564, null, null, 'eyJjb250ZW50Ijp7InBhcmNlbCI6IjEifX0=', 'BBRjb29yZGluYXRpb24tY2xhc3Nlc4oBLGlvLmNvb3JkaW5hdGlvbi5jb21wYXRpYmlsaXR5LmRhdGEuUGF5bG9hZENsYXNzZXNTYW1wbGUkRW52ZWxvcGUKL0VudmVsb3BlLjAsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRTZW50FWNvb3JkaW5hdGlvbi1kZWNsYXJlZAASY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUIRW52ZWxvcGU=');
+insert into coordination_outbox_log values ('af381028024e:log:000664a0b24e385f9cc6fe30c7064ecb', 'e3d5b237e75f1e61bfb1a1f113668ab3', 3, 1799491209279883, 'box-a/1799491209231', 1799491209279583, null, null, 'eyJwYXJjZWwiOiI0In0=', 'AxRjb29yZGluYXRpb24tY2xhc3Nlc0YsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRTaGlwcGluZyREb25lEmNvb3JkaW5hdGlvbi1ub3RlcwF2EWNvb3JkaW5hdGlvbi10eXBlBERvbmU=');
+insert into coordination_outbox_log values ('af381028024e:log:000664a0b24e410c85e79798cc156952', 'e3d5b237e75f1e61bfb1a1f113668ab3', 4, 1799491209282086, 'box-a/1799491209231', 1799491209281804, null, null, 'eyJwYXJjZWwiOiIzIn0=', 'AxRjb29yZGluYXRpb24tY2xhc3Nlc0UsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5QYXlsb2FkQ2xhc3Nlc1NhbXBsZSRCaWxsaW5nJERvbmUSY29vcmRpbmF0aW9uLW5vdGVzAXYRY29vcmRpbmF0aW9uLXR5cGUERG9uZQ==');
+insert into coordination_outbox_cursor values ('a07c8e1631411ba3bc538981f08933bb', '04f0647a647a9f057d3e8c990134bb1b', 'START', 'Verkäufe ''heute''', '', '', 0, 1799491204817540);
+insert into coordination_outbox_cursor values ('cf6ed12c2c86c9c765ee3f5d9ff2b06f', '04f0647a647a9f057d3e8c990134bb1b', 'HEAD', 'Verkäufe ''heute''', '', '', 0, 1799491204817455);
+insert into coordination_outbox_cursor values ('831a9165bab1f227ff755ecd4867c164', '29cf6da9bca2f4c3682132f76f33dff7', 'PAUSABLE', 'uploads', '', 'box-a', 0, 222691208988632);
+insert into coordination_outbox_cursor values ('0cc1138ede4212c685ff3f9d45f63221', '2ddc47c017f2c380c6cfc062cede18fb', 'SENDER', 'Verkäufe ''heute''', '', 'Kasse Süd/4611687801427487904', 7, 1799491204818484);
+insert into coordination_outbox_cursor values ('7de61f7df35aafc8df9b05695a6f9404', '2ddc47c017f2c380c6cfc062cede18fb', 'WRITER', '', '', 'box-a/1783000000000', 0, 1799491204800210);
+insert into coordination_outbox_cursor values ('3a414d2a3400a0b0f8ca3db5e8bf8d2c', '333d28c25c09f125f276e5cf6fdd1c80', 'WRITER', '', '', 'box-a/1799491205725', 0, 1799491205772789);
+insert into coordination_outbox_cursor values ('784f137e183251f7140cf39a08c8cceb', '333d28c25c09f125f276e5cf6fdd1c80', 'WRITER', '', '', 'box-a/1799491205603', 0, 1799491205653403);
+insert into coordination_outbox_cursor values ('4ae4f5b48d77b174aa591085985d993c', '49703f9ae1632f84a218d32cc31ea410', 'HEAD', 'orders', '', '', 3, 1799491208154805);
+insert into coordination_outbox_cursor values ('5e784bbbe4964e09440773896223da6e', '49703f9ae1632f84a218d32cc31ea410', 'START', 'orders', '', '', 1, 1799491208154924);
+insert into coordination_outbox_cursor values ('c04cc97ec53795c2bf047c5a07d3c3f3', '49703f9ae1632f84a218d32cc31ea410', 'ONCE', 'orders', 'sell', '', 1, 1799491208156987);
+insert into coordination_outbox_cursor values ('f925f5840ec509a53d840632c2bce677', '49703f9ae1632f84a218d32cc31ea410', 'ONCE', 'orders', 'refund', '', 1, 1799491208156987);
+insert into coordination_outbox_cursor values ('2ad6502ec88d77fdbb67138b1a1d71a8', '5baa677cdafe20a24d33327fb1257671', 'WRITER', '', '', 'box-a/1799491208894', 0, 1799491208995273);
+insert into coordination_outbox_cursor values ('410c3974d218ec510e6581b2daf5245c', '5baa677cdafe20a24d33327fb1257671', 'WRITER', '', '', 'box-a/1799491208719', 0, 1799491208788191);
+insert into coordination_outbox_cursor values ('a8786831bd11b310c2442ebe64148a18', '5baa677cdafe20a24d33327fb1257671', 'WRITER', '', '', 'box-a/1799491208551', 0, 1799491208604894);
+insert into coordination_outbox_cursor values ('48ff6dd090415f19187e1c610aac2f2c', '65b7319429b3eeb40a4cf3dae6eadc24', 'ONCE', 'parcels', 'track', '', 0, 1799491209146998);
+insert into coordination_outbox_cursor values ('59d0db86cde062fdf2882fe27630a8ef', '65b7319429b3eeb40a4cf3dae6eadc24', 'ONCE', 'parcels', 'claim', '', 0, 1799491209146998);
+insert into coordination_outbox_cursor values ('6b89ccc22721390f4c3589c0349ae956', '65b7319429b3eeb40a4cf3dae6eadc24', 'ONCE', 'parcels', 'book', '', 0, 1799491209146998);
+insert into coordination_outbox_cursor values ('9d2a9ff96bbfb936d4acdc3d768e5421', '65b7319429b3eeb40a4cf3dae6eadc24', 'START', 'parcels', '', '', 0, 1799491209144987);
+insert into coordination_outbox_cursor values ('e3d5b237e75f1e61bfb1a1f113668ab3', '65b7319429b3eeb40a4cf3dae6eadc24', 'HEAD', 'parcels', '', '', 4, 1799491209144859);
+insert into coordination_outbox_cursor values ('-6efd9b3e756579128de9ece661f41f4', '6721bf3636c55f6cc14c27f012cd1121', 'FLOOR', 'tickets', 'printer', '', 1001, 1799491205669424);
+insert into coordination_outbox_cursor values ('-874d3fc798b11e4daeaf54db9af0068', '6721bf3636c55f6cc14c27f012cd1121', 'FLOOR', 'tickets', '', '', 1001, 1799491205669424);
+insert into coordination_outbox_cursor values ('de4b04d79c9f5c5a4b44175e440d2021', '682ee4ff20094060b9cbcbb27e0cc0d2', 'TYPE', 'reminders', 'remind', 'Reminder', 0, 1799491205414063);
+insert into coordination_outbox_cursor values ('181d0c727d78e83fe9919a64db7996de', '75a99410177ef5f3f354a6630fd4fee4', 'TYPE', 'orders', 'refund', 'Refunded', 0, 1799491208155508);
+insert into coordination_outbox_cursor values ('c18d4701c3a887f84469ceaef0c8c5b7', '75a99410177ef5f3f354a6630fd4fee4', 'TYPE', 'orders', 'sell', 'Sold', 0, 1799491208155557);
+insert into coordination_outbox_cursor values ('191a8e9b0a7633383c77ff2d0dd2fe86', '7705d248b1151fcfca68fc1574d80ff3', 'WRITER', '', '', 'box-a/1799491205495', 0, 1799491205536716);
+insert into coordination_outbox_cursor values ('3e1a8b3eb4ca78966eea6117876396bb', '7848123a2d5e38f8dd7fb7ac01fe7f3f', 'START', 'tickets', '', '', 1000, 1799491205643868);
+insert into coordination_outbox_cursor values ('6efd9b3e756579128de9ece661f41f4f', '7848123a2d5e38f8dd7fb7ac01fe7f3f', 'ONCE', 'tickets', 'printer', '', 1000, 1799491205760058);
+insert into coordination_outbox_cursor values ('874d3fc798b11e4daeaf54db9af00685', '7848123a2d5e38f8dd7fb7ac01fe7f3f', 'HEAD', 'tickets', '', '', 1001, 1799491205643749);
+insert into coordination_outbox_cursor values ('06ac3be2bee4d8bc8fc9110fa964389c', '87a4e1bb96ed736ab8374b1e4d46be07', 'HEAD', 'uploads', '', '', 1, 1799491208593148);
+insert into coordination_outbox_cursor values ('456d5e014e1bee50e8b47f6b1b97de97', '87a4e1bb96ed736ab8374b1e4d46be07', 'READER', 'uploads', 'preview', 'box-a', 0, 222691208988591);
+insert into coordination_outbox_cursor values ('963ac8594fac9266733cd05a63ce1d5e', '87a4e1bb96ed736ab8374b1e4d46be07', 'EACH', 'uploads', 'preview', '', 0, 1799491208941994);
+insert into coordination_outbox_cursor values ('a9700af23016ef50ee0a806841148694', '87a4e1bb96ed736ab8374b1e4d46be07', 'WORKER', 'uploads', 'resize', 'box-a', 0, 222691208988637);
+insert into coordination_outbox_cursor values ('c689c1493ab1159aa4b3fe9fce77ad66', '87a4e1bb96ed736ab8374b1e4d46be07', 'START', 'uploads', '', '', 0, 1799491208593282);
+insert into coordination_outbox_cursor values ('ee9ebde0da6023661f77d9d68396a70c', '87a4e1bb96ed736ab8374b1e4d46be07', 'ONCE', 'uploads', 'resize', '', 1, 1799491208941994);
+insert into coordination_outbox_cursor values ('125f5491b1e6c86d7402710c9660371b', 'a22a1b0133d15a22a0b67c5a2a82ee23', 'ONCE', 'reminders', 'remind', '', 0, 1799491205415274);
+insert into coordination_outbox_cursor values ('1d19646456c5c939407b427702c5d1f0', 'a22a1b0133d15a22a0b67c5a2a82ee23', 'HEAD', 'reminders', '', '', 0, 1799491205413519);
+insert into coordination_outbox_cursor values ('a7b7b6e5cd5a8a75e21a5ec8a405c1b9', 'a22a1b0133d15a22a0b67c5a2a82ee23', 'START', 'reminders', '', '', 0, 1799491205413619);
+insert into coordination_outbox_cursor values ('668d48a63a1df8e66826573a6db7947a', 'a22d4d4208e2f1b2ddfd7b80f1d4872a', 'WRITER', '', '', 'box-a/1799491205379', 0, 1799491205423765);
+insert into coordination_outbox_cursor values ('bacacbaed2da545eaaba9141d1dfd918', 'bacacbaed2da545eaaba9141d1dfd918', 'TIMERS', '', '', '', 0, 0);
+insert into coordination_outbox_cursor values ('aa72864fd40b193944334ad25e26760d', 'bddb1dc7fcbba8f612981a39d33f220c', 'WRITER', '', '', 'Kasse Süd/1799491204873', 0, 1799491204925503);
+insert into coordination_outbox_cursor values ('bced0403db62de8f5ea755344c1738c3', 'bddb1dc7fcbba8f612981a39d33f220c', 'WRITER', '', '', 'box-b/1799491205076', 0, 1799491205123249);
+insert into coordination_outbox_cursor values ('9af1444f0e0569597e0011949dac2181', 'c2c0cbd5c6fc6181b5d03070015c4400', 'WRITER', '', '', 'box-a/1799491208261', 0, 1799491208321168);
+insert into coordination_outbox_cursor values ('d156a02a3e41f6e962e9a2de1e5ab2e7', 'c2c0cbd5c6fc6181b5d03070015c4400', 'WRITER', '', '', 'box-a/1799491208113', 0, 1799491208162817);
+insert into coordination_outbox_cursor values ('269ececc8ff946947f314c937e052858', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'claim', 'Envelope', 0, 1799491209145536);
+insert into coordination_outbox_cursor values ('377374509c60aeecbe11c88ecef7fd1d', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'book', 'Done', 0, 1799491209145490);
+insert into coordination_outbox_cursor values ('3ccace9a4c0b9caed95e5397779ec1a6', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'claim', '<Lost', 0, 1799491209145572);
+insert into coordination_outbox_cursor values ('750c031805ce0eb170c84c263b396b62', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'track', '<Sent', 0, 1799491209145642);
+insert into coordination_outbox_cursor values ('f98e9b426fc9f26f4740f2d25ef446c7', 'c6f5f2936cd93c498f1f75259c2cc67a', 'TYPE', 'parcels', 'track', 'Envelope', 0, 1799491209145608);
+insert into coordination_outbox_cursor values ('bbcb9d3200fb6be4a639f185fa2ffd36', 'ca030b27be6244157dae3b0404f5d163', 'PAUSABLE', 'sales', '', 'Kasse Süd', 0, 1799491204921808);
+insert into coordination_outbox_cursor values ('95cddd650a1a88bda92dc06b0078732a', 'cc019772764751e0c45364195d9765a1', 'PAUSE', 'tickets', 'printer', 'Zoë ''界''', 0, 1799491205766718);
+insert into coordination_outbox_cursor values ('038387828ab5d5ce1f9833d7cf4041db', 'daa5a7f3d5bdab6f62bfaf2806a27385', 'TYPE', 'sales', 'mails', 'Sale', 0, 1799491204909981);
+insert into coordination_outbox_cursor values ('14ec73b63f37c15b462ccecc4d989e1c', 'daa5a7f3d5bdab6f62bfaf2806a27385', 'TYPE', 'sales', 'shipping', 'Sale', 0, 1799491204910023);
+insert into coordination_outbox_cursor values ('e6a1fc4440722f26daf9e7bf4936895e', 'e6a1fc4440722f26daf9e7bf4936895e', 'TIMERS', '', '', '', 0, 0);
+insert into coordination_outbox_cursor values ('3694dbb3109131920e81f11da0d6eeda', 'e83a60fbcecc9a6be89a734f4b9a489e', 'WRITER', '', '', 'box-a/1799491209231', 0, 1799491209281210);
+insert into coordination_outbox_cursor values ('7d8571a8dfea548284b5b1f51a459489', 'e83a60fbcecc9a6be89a734f4b9a489e', 'WRITER', '', '', 'box-a/1799491209100', 0, 1799491209159215);
+insert into coordination_outbox_cursor values ('056d6e7617d43973b1fce4b681f413a1', 'fde596953722fbf26095b636e3d9f2e1', 'HEAD', 'sales', '', '', 10, 1799491204909308);
+insert into coordination_outbox_cursor values ('54ebe0aec8a1acadb5d1b3bc04ed3a51', 'fde596953722fbf26095b636e3d9f2e1', 'START', 'sales', '', '', 3, 1799491204909414);
+insert into coordination_outbox_cursor values ('74ab95cd928619660df995710091916e', 'fde596953722fbf26095b636e3d9f2e1', 'EACH', 'sales', 'mails', '', 3, 1799491204912297);
+insert into coordination_outbox_cursor values ('adccf526c9953221cade2d35e5d70426', 'fde596953722fbf26095b636e3d9f2e1', 'READER', 'sales', 'mails', 'Kasse Süd', 3, 222691204921721);
+insert into coordination_outbox_cursor values ('e56abb686655171b09879d0199cae696', 'fde596953722fbf26095b636e3d9f2e1', 'WORKER', 'sales', 'shipping', 'Kasse Süd', 0, 222691204921812);
+insert into coordination_outbox_cursor values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 'fde596953722fbf26095b636e3d9f2e1', 'ONCE', 'sales', 'shipping', '', 7, 1799491204912297);
+insert into coordination_outbox_cursor values ('4e1acf89ad28e724ab544b5fe1f9b64d', 'fef5bc309bd53b6ff34495a1bd783942', 'START', 'coordination-timeouts-reservation', '', '', 0, 1799491205528307);
+insert into coordination_outbox_cursor values ('591fbb58f7e5c3528848b418d8c70277', 'fef5bc309bd53b6ff34495a1bd783942', 'ONCE', 'coordination-timeouts-reservation', 'coordination-timeouts-reservation', '', 0, 1799491205529525);
+insert into coordination_outbox_cursor values ('9b812bc2c27a08535e290fcf5c5130dc', 'fef5bc309bd53b6ff34495a1bd783942', 'HEAD', 'coordination-timeouts-reservation', '', '', 0, 1799491205528245);
+insert into coordination_outbox_delivery values ('ee9ebde0da6023661f77d9d68396a70c', 1, 'c3c00857b69471e8522aa8fc0a077d53');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 4, 'cded8aa582afd3af4c0e3ec174f282b8');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 5, 'cded8aa582afd3af4c0e3ec174f282b8');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 6, 'cded8aa582afd3af4c0e3ec174f282b8');
+insert into coordination_outbox_delivery values ('f9a05d7d2f3ac7ec5d27cf71dab8fe15', 7, '0357e2b0ce2bf9beade6db86fff5bee6');
+insert into coordination_outbox_key values ('9efa27c83bdfd2ebe8c776c9bd05aff5', '963ac8594fac9266733cd05a63ce1d5e', 'box-a/1799491208894 +1', 222691209001871, 1, 0);
+insert into coordination_outbox_key values ('c3c00857b69471e8522aa8fc0a077d53', 'ee9ebde0da6023661f77d9d68396a70c', 'box-a/1799491208894 +2', 222691218946449, 1, 0);
+insert into coordination_outbox_key values ('0357e2b0ce2bf9beade6db86fff5bee6', 'f9a05d7d2f3ac7ec5d27cf71dab8fe15', 'Kasse Süd/1799491204873', 222691214979352, 0, 0);
+insert into coordination_outbox_key values ('cded8aa582afd3af4c0e3ec174f282b8', 'f9a05d7d2f3ac7ec5d27cf71dab8fe15', 'Kasse Süd/1799491204873', 222691214985999, 4, 1);
+insert into coordination_outbox_dead_letter values ('fd3d5af9-4ffd-3ddc-bf19-b2442ff9b53a', '49703f9ae1632f84a218d32cc31ea410', 1799491208179701, 'orders', 'sell', 'box-a', 'box-a/1799491208113', 1799491208168864, 1, 'java.lang.IllegalStateException: No room for A-1', 'eyJzZWF0IjoiQS0xIiwicHJpY2UiOjd9', 'BwdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5IZWFkZXJzU2FtcGxlJFNvbGQVY29vcmRpbmF0aW9uLWRlY2xhcmVkABBjb29yZGluYXRpb24ta2V5A0EtMRJjb29yZGluYXRpb24tbm90ZXMFdjsuYTsRY29vcmRpbmF0aW9uLXR5cGUEU29sZAZ0ZW5hbnQJU8O8ZCDwn5SR');
+insert into coordination_outbox_dead_letter values ('7ef91911-1fbd-3640-ac13-7b456b187dae', 'fde596953722fbf26095b636e3d9f2e1', 1799491204938903, 'sales', 'shipping', 'Kasse Süd', 'Kasse Süd/1799491204873', 1799491204924563, 2, 'java.lang.IllegalStateException: Kein Platz für ''界''', 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSBCIiwibnVtYmVyIjoyfQ==', 'BRRjb29yZGluYXRpb24tY2xhc3NlczYsaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5CYWNrbG9nU2FtcGxlJFNhbGUVY29vcmRpbmF0aW9uLWRlY2xhcmVkABBjb29yZGluYXRpb24ta2V5ElJlaWhlICfnlYwnIPCflJEgQhJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQRTYWxl');
+insert into coordination_operation values ('7b6e04b3e37bcdff9b37000000000003000002', '0789d875e290ddb3c02873d1c46084df', 'f55e0d8be0264829', 'NESTED', -1576800000000000, '7b6e04b3e37bcdff9b37', 0, 0, '', '7b6e04b3e37bcdff9b37000000000003000002', 'charge', 'charge:saga f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799491205302397, 1, 30000000, '81f3b95602777c8c83959763eeaf470e', 'seat	''saga'' \u005c \ud83d\udd11', '[{"id":"saga f\u00FCr \u754C","seat":"''saga'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6Y2UxYmFmOWY1MmI2NGM3N2Y4NjY5ZjA4N2NjMTAxZTU6MGQxYjgzOWM4ZDliYjE0OWNlMDUSY29vcmRpbmF0aW9uLW5hbWVzBW9yZGVy');
+insert into coordination_operation values ('7b6e04b3e37bcdff9b37000000000004000000', '2c794d957b525be4fc94c328681e0241', 'f55e0d8be0264829', 'OPEN', -1576800000000000, '7b6e04b3e37bcdff9b37', 0, 0, '', '7b6e04b3e37bcdff9b37000000000004000000', 'charge', 'charge:open f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799491205306615, 1, 30000000, 'e3083c37efb0f46276d5d196618a976d', '', '[{"id":"open f\u00FCr \u754C","seat":"''open'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6Nzg4NjkzNDhlOTljMGMxNmViNTcyNjEwOGQ5YzI4YTM6MGQxYjgzOWM4ZDliYjE0OWNlMDUSY29vcmRpbmF0aW9uLW5hbWVzBW9yZGVy');
+insert into coordination_operation values ('c48b08fc3b398476b4dc000000000001000000', '31bc480759f66419929256bea11473b4', 'e4d1938e6a2b4286', 'CLOSED', 3376377609536740, '', 0, 0, '', 'c48b08fc3b398476b4dc000000000001000000', 'till-pay', 'till-pay:7', '', 'box-a', 1799491209533122, 1, 30000000, '3da5e64535bbf002bfc6253cdcee84e9', '', '');
+insert into coordination_operation values ('d242809dedeaed515a90000000000003000000', '3ad920a2fb1943d6e677151cf47ed5d8', '5a61f649835ecdcf', 'CLOSED', 3376377609417232, '', 0, 0, '', 'd242809dedeaed515a90000000000003000000', 'checkout-order', 'checkout-order:problem', '', 'box-a', 1799491209410343, 1, 30000000, '0d86bcddbb866f71109ffa64a6dd2ac2', '', '');
+insert into coordination_operation values ('5a2dd758ec60b7c2b96f000000000002000000', '70a2ef4aff0c0181b76b92678515ffe7', '9e6e4da8fd5816f1', 'OPEN', 3376292108468994, '', 1, 0, 'The rollback of "transfer" has failed: java.lang.IllegalStateException: The bank is offline for stuck', '5a2dd758ec60b7c2b96f000000000002000000', 'transfer', 'transfer:stuck', '', 'box-a', 1799491208462765, 1, 30000000, '392689b43a2e406fdecfd99de65c408a', '', '["stuck","Zo\u00EB ''\u754C''",{"cents":7}]
+BRhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqMWE4Mjc1NjU6ZDNmY2Q0YmNiMWIzYWUxNTg2NWVmNDRhZmZmODQ5N2E6EmNvb3JkaW5hdGlvbi1uYW1lcxJvcmRlcixwYXllcixhbW91bnQSY29vcmRpbmF0aW9uLW5vdGVzBSAgO2E7E2Nvb3JkaW5hdGlvbi10ZW5hbnQJU8O8ZCDwn5SRBnRlbmFudAlTw7xkIPCflJE=');
+insert into coordination_operation values ('7b6e04b3e37bcdff9b37000000000002000000', '7a9980a869ea4756c9b2b0b0d85cce0f', 'f55e0d8be0264829', 'OPEN', 3376292105247235, '', 1, 0, 'The rollback of "charge" has failed: java.lang.IllegalStateException: Die Bank f\u00fcr ''S\u00fcd'' ist offline', '7b6e04b3e37bcdff9b37000000000002000000', 'charge', 'charge:stuck f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799491205242028, 1, 30000000, '5ed1750fe791767b3a1ac004aa581012', '', '[{"id":"stuck f\u00FCr \u754C","seat":"''stuck'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6NmNkZThlNmQ2ZTE0ZWE5MmRkNzhiMzE5MDZkMjM1OWU6MGQxYjgzOWM4ZDliYjE0OWNlMDUSY29vcmRpbmF0aW9uLW5hbWVzBW9yZGVy');
+insert into coordination_operation values ('7b6e04b3e37bcdff9b37000000000003000000', '7b6e04b3e37bcdff9b37000000000003000000', 'f55e0d8be0264829', 'OPEN', -1576800000000000, '7b6e04b3e37bcdff9b37', 0, 0, '', '7b6e04b3e37bcdff9b37000000000003000000', 'sell', 'sell#1', '''saga'' \u005c \ud83d\udd11', 'Kasse S\u00fcd', 1799491205293865, 1, 30000000, '', 'seat	''saga'' \u005c \ud83d\udd11', '[{"id":"saga f\u00FCr \u754C","seat":"''saga'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+ARJjb29yZGluYXRpb24tbmFtZXMFb3JkZXI=');
+insert into coordination_operation values ('7b6e04b3e37bcdff9b37000000000003000001', '7b6e04b3e37bcdff9b37000000000003000001', 'f55e0d8be0264829', 'NESTED', -1576800000000000, '7b6e04b3e37bcdff9b37', 0, 0, '', '7b6e04b3e37bcdff9b37000000000003000001', 'reserve', 'reserve#2', '', 'Kasse S\u00fcd', 1799491205297712, 1, 30000000, '', 'seat	''saga'' \u005c \ud83d\udd11', '[{"id":"saga f\u00FCr \u754C","seat":"''saga'' \\ \uD83D\uDD11","price":12.50,"day":"2026-07-02","guests":["S\u00FCd","\"Nord\"\n"]}]
+ARJjb29yZGluYXRpb24tbmFtZXMFb3JkZXI=');
+insert into coordination_operation values ('5a2dd758ec60b7c2b96f000000000001000000', '7c098042d256e1b23a97d76f43c40d7d', '9e6e4da8fd5816f1', 'CLOSED', 3376377608475278, '', 0, 0, '', '5a2dd758ec60b7c2b96f000000000001000000', 'transfer', 'transfer:finished', '', 'box-a', 1799491208459311, 1, 30000000, '48cf0d47335ce5746e2618bdadd95e39', '', '');
+insert into coordination_operation values ('d242809dedeaed515a90000000000001000000', 'bfe02787029a4dea9ae7da2bf31c0954', '5a61f649835ecdcf', 'CLOSED', 3376377609417186, '', 0, 0, '', 'd242809dedeaed515a90000000000001000000', 'checkout-pay', 'checkout-pay:typed', '', 'box-a', 1799491209399149, 1, 30000000, '7e030b86e659c2b7c8d41046b0bcd492', '', '');
+insert into coordination_operation values ('d242809dedeaed515a90000000000004000000', 'e9508a6f4a98a02a9d1cdc7b87cf4cf3', '5a61f649835ecdcf', 'CLOSED', 3376377609417239, '', 0, 0, '', 'd242809dedeaed515a90000000000004000000', 'checkout-order', 'checkout-order:bytes', '', 'box-a', 1799491209413865, 1, 30000000, 'e014fa3e876f58919c5dfa77e02fee4a', '', '');
+insert into coordination_operation values ('d242809dedeaed515a90000000000002000000', 'eb68ca5614879e2fc7d5ebc4d567182d', '5a61f649835ecdcf', 'CLOSED', 3376377609417223, '', 0, 0, '', 'd242809dedeaed515a90000000000002000000', 'checkout-order', 'checkout-order:object', '', 'box-a', 1799491209405554, 1, 30000000, 'b4674a9f81fb0ac483f56e1c3a9c7997', '', '');
+insert into coordination_operation values ('7b6e04b3e37bcdff9b37000000000001000000', 'fe737b934e18e113a3359fea56d67bbf', 'f55e0d8be0264829', 'CLOSED', 3376377605240350, '', 0, 0, '', '7b6e04b3e37bcdff9b37000000000001000000', 'charge', 'charge:finished f\u00fcr \u754c', '', 'Kasse S\u00fcd', 1799491205235595, 1, 30000000, 'cbb05cf737eb2661b7d11e01e368cc96', '', '');
+insert into coordination_operation_end values ('5a2dd758ec60b7c2b96f000000000001000000', 'SUCCESS', '', '["old receipt"]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqMWE4Mjc1NjU6Y2ZkODAxYmZiOWNhYWE5NjY5Y2I5Mzk1ODg1NWY2Nzc6E2Nvb3JkaW5hdGlvbi10ZW5hbnQJU8O8ZCDwn5SR');
+insert into coordination_operation_end values ('7b6e04b3e37bcdff9b37000000000001000000', 'SUCCESS', '', '[{"order":"finished f\u00FCr \u754C","number":9223372036854775807}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQ+NmE2MTk5NzI6ZDcxY2RmYjE4MjE1MDQzZThiYjkzZjY1YTcyNTk5Y2I6MGQxYjgzOWM4ZDliYjE0OWNlMDU=');
+insert into coordination_operation_end values ('7b6e04b3e37bcdff9b37000000000003000001', 'SUCCESS', '', '[{"order":"saga f\u00FCr \u754C","number":9223372036854775807}]');
+insert into coordination_operation_end values ('c48b08fc3b398476b4dc000000000001000000', 'SUCCESS', '', '["first"]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6OTg3M2NiMWU4OTc3MjI0N2I4ZTZiMjFjYjdkZTg5ZmY6EWNvb3JkaW5hdGlvbi11c2VyQDE2ZjBhYWFlNzBjNGI2MTI2MDc2MTA1YjdiNjllMWRhZDM1MTk3ZTk2NzI1ODE5YjkwNzQ5NGRmZmRjNzg5YWE=');
+insert into coordination_operation_end values ('d242809dedeaed515a90000000000001000000', 'SUCCESS', '', '[{"status":201,"headers":{"Location":["/receipts/7"],"Link":["</orders/7>","</tickets/7>"]},"body":{"payer":"Zo\u00EB ''\u754C''","amount":12.50}}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6OGNkMWI1NDRiMDAzNmE2NzNlMTlhZGFiM2Q0MTgyYmM6');
+insert into coordination_operation_end values ('d242809dedeaed515a90000000000002000000', 'SUCCESS', '', '[{"status":202,"headers":{},"body":{"json":"{\"payer\":\"Zo\u00EB ''\u754C''\",\"amount\":12.50}","problem":null,"bytes":""}}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6MTk4YjJlNTY0OWRlNThmZWMyMjU3YjNmNmQ3Mjc4NTI6');
+insert into coordination_operation_end values ('d242809dedeaed515a90000000000003000000', 'SUCCESS', '', '[{"status":409,"headers":{},"body":{"json":null,"problem":{"detail":"Sold out","status":409,"title":"Conflict"},"bytes":null}}]
+Ahhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6Y2VkNzljOTMyZjIyNzcwNmY2MTNiZDlmMzkzYTkyOWQ6EmNvb3JkaW5hdGlvbi1ub3Rlcwo7OzhmM2E5NDk1');
+insert into coordination_operation_end values ('d242809dedeaed515a90000000000004000000', 'SUCCESS', '', '[{"status":200,"headers":{},"body":{"json":null,"problem":null,"bytes":"AP8H"}}]
+ARhjb29yZGluYXRpb24tZmluZ2VycHJpbnQqZTA1MzlkOTA6YTRjZjc2ZGI1NDRhZGYwNDE3MWZlNmEzNWNiYTUzMWU6');
+insert into coordination_operation_lock values ('7b6e04b3e37bcdff9b370000000000030000007b653a6317257159dd661e5106a78fe8', 'f55e0d8be0264829', '7b653a6317257159dd661e5106a78fe8', '7b6e04b3e37bcdff9b37000000000003000000', 'seat');
+insert into coordination_operation_lock values ('7b6e04b3e37bcdff9b370000000000030000017b653a6317257159dd661e5106a78fe8', 'f55e0d8be0264829', '7b653a6317257159dd661e5106a78fe8', '7b6e04b3e37bcdff9b37000000000003000000', 'seat');
+insert into coordination_operation_lock values ('7b6e04b3e37bcdff9b370000000000030000027b653a6317257159dd661e5106a78fe8', 'f55e0d8be0264829', '7b653a6317257159dd661e5106a78fe8', '7b6e04b3e37bcdff9b37000000000003000000', 'seat');
+insert into coordination_operation_owner values ('5a2dd758ec60b7c2b96f', 1799491218469864);
+insert into coordination_operation_owner values ('d242809dedeaed515a90', 1799491219398229);
+insert into coordination_operation_owner values ('c48b08fc3b398476b4dc', 1799491219533040);
+insert into coordination_operation_owner values ('7b6e04b3e37bcdff9b37', 3376294805248784);
+insert into coordination_job values ('29b6ae7b7b0c31becd175ee7d897226116735601139e68d1ed0e3536070da023', 'Rechnungen für 界 [''Süd'']', 1782988200005, 'job 1782986400000 1782988200002 1 false 1782988200004 0
+cursor ce83210a1 1782986400000
+duration 1
+', 'FAILED 1782986400000 CATCH_UP 1 box-a 1782988200004 0 java.lang.IllegalStateException
+SUCCEEDED 1782982800000 CATCH_UP 1 box-a 1782988200001 1 
+', 'box-office');
+insert into coordination_job values ('5e4d2b4cda55feb99e7fa9b200333f36ea45d007d7093094a9831e4b6d799f72', 'backup', 1782984600001, 'job 0 0 0 false 0 0
+cursor ce83210a1 1782981000000
+running 1782982800000 CATCH_UP 1 box-a 1782984600001 3600000 2016a18c-bd91-4587-ab4a-c51592133dee 1 ce83210a1
+', '', 'box-office');
+insert into coordination_job values ('248fb1fdda65211e759e8808e8481d956c2feb22a08ddce790b940a9678f51b7', 'billing', 1799491207906, 'job 0 1799491207894 0 false 1799491207885 0
+cursor c68ba56e2 1799491207881
+cursor m4ee8140 1799491207882
+cursor pZo%C3%AB+%2B+100%25+''%E7%95%8C'' 1799491207906
+paused
+duration 9
+', 'SUCCEEDED 1799491207882 MANUAL 1 box-a 1799491207885 9 
+', 'paused-job');
+insert into coordination_job values ('ffcb6cc8d2f0140cca7241af7d7c0f415dad78439ab5cd4597920430a3bff92d', 'export', 1782988200006, 'job 1782986400000 1782988200002 1 true 1782988200003 0
+cursor ce83210a1 1782986400000
+duration 1
+skipped SKIPPED 1782988200005 MANUAL 1 box-a 1782988200005 0   LOCK_BUSY 1
+', 'SKIPPED 1782988200005 MANUAL 1 box-a 1782988200005 0   LOCK_BUSY 1
+FAILED 1782986400000 CATCH_UP 1 box-a 1782988200003 0 java.lang.IllegalStateException S%C3%BCd:+1+%2B+1%0A=+100%25
+SUCCEEDED 1782982800000 CATCH_UP 1 box-a 1782988200001 1 
+', 'box-office');
+insert into coordination_job values ('a600ec5f3993e9db78eee2098b3b61f5dc9d9940f9178e72a86c106126d187d7', 'settlement', 1782984600002, 'job 1782982800000 0 1 false 1782984600001 0
+cursor ce83210a1 1782982800000
+crashed 1782982800000 CATCH_UP 1 box-a 1782984600001 3600000 d68e362c-4bfe-46f2-9ee5-d64234aef974 1 ce83210a1
+', 'CRASHED 1782982800000 CATCH_UP 1 box-a 1782984600001 1 java.lang.IllegalStateException
+', 'box-office');
+insert into coordination_outbox_timer values ('2090b34b04070a12fe4265c2d36d6c2b', 'a22a1b0133d15a22a0b67c5a2a82ee23', 4102542245678901, '000664a0b21377a2a9ae225bc6f0f9bf', 'reminders', 'Bestellung ''界'' 🔑', '', 'BBRjb29yZGluYXRpb24tY2xhc3NlczksaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5UaW1lcnNTYW1wbGUkUmVtaW5kZXIVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQhSZW1pbmRlcg==', 'eyJzZWF0IjoiQi0xIn0=');
+insert into coordination_outbox_timer values ('d9f611c4956ac265f38d68fd9bb2cd3c', 'a22a1b0133d15a22a0b67c5a2a82ee23', 222694805428264, '000664a0b2136e418210d4be04897661', 'reminders', 'due', '', 'BgdjaGFubmVsA3dlYhRjb29yZGluYXRpb24tY2xhc3NlczksaW8uY29vcmRpbmF0aW9uLmNvbXBhdGliaWxpdHkuZGF0YS5UaW1lcnNTYW1wbGUkUmVtaW5kZXIVY29vcmRpbmF0aW9uLWRlY2xhcmVkABJjb29yZGluYXRpb24tbm90ZXMBdhFjb29yZGluYXRpb24tdHlwZQhSZW1pbmRlcgZ0ZW5hbnQEU8O8ZA==', 'eyJzZWF0IjoiUmVpaGUgJ+eVjCcg8J+UkSJ9');
+insert into coordination_outbox_timer values ('1bc5492bea0b58dfebfff8bbf1dfea78', 'fef5bc309bd53b6ff34495a1bd783942', 3376298405540444, '000664a0b21529c190cb4b3d9c784b84', 'coordination-timeouts-reservation', 'open ''界'' 🔑/.i67TlMqt5A12L+FF+uxb75cad162827/1', '', '', 'MCAuaTY3VGxNcXQ1QTEyTCtGRit1eGI3NWNhZDE2MjgyNyBQVDFIIFBUMkggdHJ1ZSBvcGVuICfnlYwnIPCflJE=');
+insert into coordination_outbox_timer values ('61c9d508e3a97e3b1f017e46cfb38c8f', 'fef5bc309bd53b6ff34495a1bd783942', 3376294805540195, '000664a0b21528babc4b301d234e8524', 'coordination-timeouts-reservation', 'open ''界'' 🔑/.i67TlMqt5A12L+FF+uxb75cad162827/0', '', '', 'MCAuaTY3VGxNcXQ1QTEyTCtGRit1eGI3NWNhZDE2MjgyNyBQVDBTIFBUMUggZmFsc2Ugb3BlbiAn55WMJyDwn5SR');
+insert into coordination_outbox_timer values ('e7753346e6128ec3924dfe63ccd5c9dd', 'fef5bc309bd53b6ff34495a1bd783942', 222694805538794, '000664a0b2151f0699eb990a1a4b882f', 'coordination-timeouts-reservation', 'overdue ''界'' 🔑/.yWecDitwRb8L/usnZYUb75cad162827/0', '', '', 'MCAueVdlY0RpdHdSYjhML3VzblpZVWI3NWNhZDE2MjgyNyBQVDBTIFBUMUggZmFsc2Ugb3ZlcmR1ZSAn55WMJyDwn5SR');
+insert into coordination_outbox_timer values ('f05b96a17969adbbffa64be139a8b8b1', 'fef5bc309bd53b6ff34495a1bd783942', 222698405539163, '000664a0b215248fb36d52d2e7bfb565', 'coordination-timeouts-reservation', 'overdue ''界'' 🔑/.yWecDitwRb8L/usnZYUb75cad162827/1', '', '', 'MCAueVdlY0RpdHdSYjhML3VzblpZVWI3NWNhZDE2MjgyNyBQVDFIIFBUMkggdHJ1ZSBvdmVyZHVlICfnlYwnIPCflJE=');
