@@ -74,7 +74,7 @@ class LockReleaseOverHttpTests {
         }
         assertThat(application.auditEvents)
                 .singleElement()
-                .satisfies(event -> assertThat(event.getType()).isEqualTo(LockReleaseEndpoint.AUDIT_TYPE))
+                .satisfies(event -> assertThat(event.getType()).isEqualTo("LOCK_RELEASED_BY_FORCE"))
                 .satisfies(event -> assertThat(event.getData())
                         .containsEntry("name", "seat")
                         .containsEntry("token", hung.token().toString()));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.LeaderOnly;
 import io.coordination.annotation.WithLock;
+import io.coordination.election.GroupSettings;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.LeadershipListener;
 import io.coordination.lock.DistributedLockManager;
@@ -102,6 +103,16 @@ class CoordinationElectionAutoConfigurationTests {
             assertThat(meterRegistry.get("coordination.election.term").gauge().value())
                     .isEqualTo((double) tokenBase);
         });
+    }
+
+    @Test
+    void groupCanPreferPriority() {
+        contextRunner
+                .withPropertyValues(
+                        "spring.application.name=shop", "coordination.election.groups.expiry.prefer=priority")
+                .run(context -> assertThat(
+                                awaitLeader(context).status("expiry").settings().preference())
+                        .isEqualTo(GroupSettings.Preference.PRIORITY));
     }
 
     @Test

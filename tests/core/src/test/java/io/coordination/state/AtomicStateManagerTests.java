@@ -99,6 +99,21 @@ class AtomicStateManagerTests {
     }
 
     @Test
+    void repeatedStateCanBeIgnored() throws Exception {
+        AtomicStateManager<String, String> gate = managers.start(StateDefinition.<String, String>named("gate")
+                .initial("closed")
+                .ends("open")
+                .transition("closed", "open")
+                .ignoreRepeatedStates()
+                .build());
+
+        TransitionResult<String> result = gate.transitionTo("closed").orThrow();
+
+        assertThat(result.status()).isEqualTo(TransitionStatus.UNCHANGED);
+        assertThat(result.isDone()).isFalse();
+    }
+
+    @Test
     void actionsAreUndoneInReverseIfALaterOneFails() throws Exception {
         AtomicStateManager<String, String> machine = start(transition -> transition
                 .then("one", loggingAction("one"), loggingAction("undo one"))

@@ -13,8 +13,16 @@ import jakarta.validation.constraints.Positive;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
@@ -68,6 +76,30 @@ class LockWithOtherAdviceTests {
                         otherLease.ensureHeld();
                     }
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, false", "1, true"})
+    void orderDecidesWhetherAdviceRunsUnderTheLock(int offset, boolean isLocked) {
+        List<Boolean> seenByAdvice = new CopyOnWriteArrayList<>();
+        AtomicReference<DistributedLockManager> locks = new AtomicReference<>();
+        MethodInterceptor advice = call -> {
+            seenByAdvice.add(locks.get().current().isPresent());
+            return call.proceed();
+        };
+        DefaultPointcutAdvisor advisor =
+                new DefaultPointcutAdvisor(AnnotationMatchingPointcut.forMethodAnnotation(WithLock.class), advice);
+        advisor.setOrder(WithLock.ORDER + offset);
+
+        LockContext.with(ValidatedService.class)
+                .withPropertyValues("spring.application.name=shop")
+                .withBean(Advisor.class, () -> advisor, bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
+                .run(app -> {
+                    locks.set(app.getBean(DistributedLockManager.class));
+                    app.getBean(ValidatedService.class).pay(5);
+                });
+
+        assertThat(seenByAdvice).containsExactly(isLocked);
     }
 
     @org.springframework.validation.annotation.Validated

@@ -12,6 +12,7 @@ import io.coordination.lock.LeaseLoss;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.Resource;
+import io.coordination.peer.NoMajorityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,7 @@ class PeerAvailabilityTests {
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason())
                                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
+                .hasCauseInstanceOf(NoMajorityException.class)
                 .hasMessageContaining("1 of 3 voters answered")
                 .hasMessageContaining("2 are needed")
                 .hasMessageContaining("No response from: [voter-2, voter-3]");

@@ -203,6 +203,11 @@ class TracingTests {
                 .map(span -> tag(span, "attempt") + " "
                         + (span.getStatus().getStatusCode() == StatusCode.ERROR ? "failed" : "handled"))
                 .containsExactly("1 failed", "2 handled");
+        assertThat(spans("handle orders")).allSatisfy(span -> {
+            assertThat(tag(span, "topic")).isEqualTo("orders");
+            assertThat(tag(span, "subscriber")).isNotBlank();
+            assertThat(tag(span, "message.id")).isNotBlank();
+        });
         assertThat(Stream.of("handle orders", "handle news", "rollback charge").flatMap(name -> spans(name).stream()))
                 .allSatisfy(span -> {
                     assertThat(span.getTraceId()).isEqualTo(trace);
