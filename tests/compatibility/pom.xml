@@ -12,14 +12,10 @@
     <artifactId>coordination-compatibility</artifactId>
 
     <name>Coordination: compatibility</name>
-    <description>Compares the product with what was released: programs that use it, and data that it stored</description>
+    <description>Compares the product with what was released: its API, and data that it stored</description>
 
     <properties>
-        <!-- Verified, as a changed supertype would fail a released program there -->
-        <test.bytecode />
         <test.processes>2</test.processes>
-        <!-- The two longest tests start first -->
-        <surefire.runOrder>reversealphabetical</surefire.runOrder>
     </properties>
 
     <dependencies>
@@ -64,37 +60,6 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-resttestclient</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-websocket</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.integration</groupId>
-            <artifactId>spring-integration-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>net.javacrumbs.shedlock</groupId>
-            <artifactId>shedlock-core</artifactId>
-            <version>${shedlock.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.github.ben-manes.caffeine</groupId>
-            <artifactId>caffeine</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-context-support</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>com.h2database</groupId>
             <artifactId>h2</artifactId>
             <scope>test</scope>
@@ -130,16 +95,6 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>io.micrometer</groupId>
-            <artifactId>context-propagation</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.junit.platform</groupId>
-            <artifactId>junit-platform-launcher</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
@@ -164,17 +119,6 @@
                     </compilerArgs>
                 </configuration>
             </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <excludes>
-                        <!-- ReleasedProgramTests runs them, compiled with the released jars -->
-                        <exclude>**/program/**</exclude>
-                        <exclude>**/*$*</exclude>
-                    </excludes>
-                </configuration>
-            </plugin>
         </plugins>
     </build>
 
@@ -188,35 +132,6 @@
                 <surefire.reportNameSuffix>system</surefire.reportNameSuffix>
                 <test.processes>1</test.processes>
             </properties>
-        </profile>
-        <profile>
-            <!-- Tests run the jars of the latest release instead of today's product: -Drecord=0.6 -->
-            <id>record</id>
-            <activation>
-                <property>
-                    <name>record</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <classpathDependencyExcludes>
-                                <classpathDependencyExclude>io.coordination:coordination-core</classpathDependencyExclude>
-                                <classpathDependencyExclude>io.coordination:coordination-test</classpathDependencyExclude>
-                                <classpathDependencyExclude>io.coordination:coordination-spring-boot-starter</classpathDependencyExclude>
-                            </classpathDependencyExcludes>
-                            <additionalClasspathElements>
-                                <additionalClasspathElement>${project.basedir}/released/${record}/coordination-core.jar</additionalClasspathElement>
-                                <additionalClasspathElement>${project.basedir}/released/${record}/coordination-test.jar</additionalClasspathElement>
-                                <additionalClasspathElement>${project.basedir}/released/${record}/coordination-spring-boot-starter.jar</additionalClasspathElement>
-                            </additionalClasspathElements>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

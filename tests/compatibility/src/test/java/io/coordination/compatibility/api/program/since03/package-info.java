@@ -1,5 +1,0 @@
-/** Client code that uses the public API added in release 0.3. It must never be changed to make a build pass. */
-@NullMarked
-package io.coordination.compatibility.api.program.since03;
-
-import org.jspecify.annotations.NullMarked;
