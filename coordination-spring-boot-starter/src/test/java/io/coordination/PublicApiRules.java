@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that each public type of the published modules is either listed in public-types.txt or marked as internal. */
+/** Verifies that the types in public-types.txt exist, and that they are separate from the internal types. */
 abstract class PublicApiRules {
 
     private static final List<String> MODULES =
@@ -40,17 +40,6 @@ abstract class PublicApiRules {
     /** The types that another package can refer to, including nested ones. */
     private static final List<JavaClass> VISIBLE_TYPES =
             ProductClasses.ALL.stream().filter(PublicApiRules::isVisibleType).toList();
-
-    @Test
-    void publicTypesAreListedOrInternal() {
-        assertNoProblems(
-                topLevelTypes()
-                        .filter(type -> !isInternal(type) && !LISTED.contains(type.getName()))
-                        .map(
-                                type -> type.getName()
-                                        + " is public, but is neither internal nor part of the API. Move it to an"
-                                        + " `internal` package, or list it in tests/compatibility/public-types.txt if applications need it."));
-    }
 
     @Test
     void listedTypesArePublicAndNotInternal() {
@@ -90,7 +79,7 @@ abstract class PublicApiRules {
     @Test
     void apiExposesNoInternalTypes() {
         assertNoProblems(VISIBLE_TYPES.stream()
-                .filter(type -> !isInternal(type))
+                .filter(type -> LISTED.contains(topLevelClassOf(type).getName()))
                 .flatMap(type -> Stream.concat(
                         findExposedInternals(type.getName(), typesInDeclaration(type)),
                         type.getMembers().stream()

@@ -1,4 +1,4 @@
-/** Verifies that programs written for a release compile and run with every later version. */
+/** Compares the API and the dependencies with those of the latest release. */
 @NullMarked
 package io.coordination.compatibility.api;
 
