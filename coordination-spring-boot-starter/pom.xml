@@ -563,8 +563,6 @@
                 <configuration>
                     <systemPropertyVariables>
                         <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-                        <!-- For every application of these tests. Arguments and withPropertyValues override it. -->
-                        <coordination.defaults>v2</coordination.defaults>
                         <coordination.test.aspectj>false</coordination.test.aspectj>
                     </systemPropertyVariables>
                 </configuration>

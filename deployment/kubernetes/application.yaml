@@ -19,7 +19,6 @@ data:
           # The runbook reads these details. Like the endpoints above, they are for operators only.
           show-details: always
     coordination:
-      defaults: v2
       peers:
         members:
           shop-0: ws://shop-0.shop-peers:8090

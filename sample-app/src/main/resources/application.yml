@@ -18,7 +18,6 @@ box-office:
     box-c: http://localhost:${box-office.ports.box-c}
 
 coordination:
-  defaults: v2
   node-id: ${box}
   caches:
     # Without this, a price change on one instance leaves the old price in the caches of the others.

@@ -10,8 +10,7 @@ import java.lang.annotation.Target;
  * Marks a type, method or constructor that is public only so that the library's own packages can reach it. Applications
  * should not use it, and Javadoc leaves it out. On a type, the annotation also applies to its members and nested types.
  *
- * <p>Its released signatures stay, so a program that already uses it keeps working. Newer implementation code is in
- * packages named {@code internal}, which may change in any release.
+ * <p>It may change in any release, like the implementation code in packages named {@code internal}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -40,8 +40,7 @@ abstract class IntrospectionRules {
                 ".*\\.ClassReader\\..*",
                 Map.of(
                         "CallsOnThis", "warns of calls that bypass the proxy",
-                        "FactoryCode", "finds listeners whose bean method declares another type",
-                        "ExplicitAttributesReader", "tells a written attribute from a released default"));
+                        "FactoryCode", "finds listeners whose bean method declares another type"));
     }
 
     @Test

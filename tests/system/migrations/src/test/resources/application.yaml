@@ -5,7 +5,6 @@ spring:
   liquibase.enabled: false
   liquibase.analytics-enabled: false
 coordination:
-  defaults: v2
   store: jdbc
   jdbc.initialize-schema: never
   peers.direct: false

@@ -56,9 +56,8 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
     Subscription subscribe(Subscriber<?> subscriber);
 
     /**
-     * {@return the configured options for subscribers of a topic} They apply to a subscriber without options. Start from
-     * them to change one option. The properties of a topic override the options of a subscriber bean, but not those
-     * that are passed to {@link #subscribe}.
+     * {@return the configured options for subscribers of a topic} They apply to each option that a subscriber does not
+     * set. The properties of a topic override the options of a subscriber bean, but not those that are passed to {@link #subscribe}.
      */
     default SubscriberOptions optionsFor(String topic) {
         return SubscriberOptions.defaults();

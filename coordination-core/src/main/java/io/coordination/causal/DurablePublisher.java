@@ -29,9 +29,10 @@ record DurablePublisher(
         MessageCapacity logCapacity) {
 
     CompletionStage<MessageId> publish(String topic, Body payload, PublishOptions options) {
-        if (log == null || !log.exists()) {
+        if (log == null) {
             return store(new PendingMessage(topic, payload, options, sender.queue.capacity), this::addToOutbox);
         }
+        log.requireTables();
         return needsBroadcast(topic)
                 ? store(
                         new PendingMessage(topic, payload, options, sender.queue.capacity),

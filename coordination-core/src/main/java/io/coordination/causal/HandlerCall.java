@@ -13,6 +13,7 @@ import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +65,7 @@ record HandlerCall(
             T decoded = (T)
                     (isForwarded
                             ? envelope
-                            : reader.read(envelope.payload(), message.headers(), PayloadReader.Registered.UNKNOWN));
+                            : reader.read(envelope.payload(), message.headers(), unregistered(message.id())));
             if (decoded == null) {
                 return true;
             }
@@ -185,5 +186,13 @@ record HandlerCall(
         long nanos() {
             return last - start;
         }
+    }
+
+    /** The broadcast knows no registered types. Only a message from the outbox can stem from an earlier release. */
+    private PayloadReader.Registered unregistered(MessageId id) {
+        return new PayloadReader.Registered(
+                Set.of(),
+                Set.of(),
+                Envelope.isDurable(id) && !payloads.messaging().hadStrictTypes());
     }
 }

@@ -53,6 +53,7 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
         try {
             Map<String, String> headers = new HashMap<>();
             headers.put(TypeNames.HEADER, TypeNames.headerFor(payload));
+            headers.put(Messaging.STRICT_HEADER, "");
             if (messaging.isDeclared(topic, TypeNames.in(headers))) {
                 headers.put(Messaging.DECLARED_HEADER, "");
             }
@@ -83,7 +84,6 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
             Map<String, String> headers,
             PayloadChecks checks,
             Verification verification) {
-        String subject = "A message to the topic \"" + topic + "\"";
         String problem = verification.loss();
         for (Type type : messaging.typesSelectedBy(topic, headers)) {
             boolean isChecked = type == payload.getClass() && verification.isReadable();
@@ -93,12 +93,12 @@ record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory, Mess
             }
         }
         if (problem != null) {
-            messaging.policy().report(subject, problem);
+            throw new IllegalArgumentException(problem);
         } else if (!verification.isReadable() && !messaging.hasSubscriber(topic)) {
-            String warning =
-                    subject + " cannot be read back as " + payload.getClass().getName()
-                            + ". Its listeners must declare another class, or it becomes a dead letter.";
-            messaging.policy().warnOnce(warning);
+            String warning = "A message to the topic \"" + topic + "\" cannot be read back as "
+                    + payload.getClass().getName()
+                    + ". Its listeners must declare another class, or it becomes a dead letter.";
+            messaging.warnOnce(warning);
         }
     }
 

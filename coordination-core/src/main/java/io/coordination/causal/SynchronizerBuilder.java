@@ -12,6 +12,7 @@ import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ public final class SynchronizerBuilder {
     Publishing defaultPublishing = Publishing.NOW;
     UnaryOperator<String> topicKeyResolver = UnaryOperator.identity();
     Transactions transactions = Transactions.NONE;
-    Messaging messaging = Messaging.lenient();
+    Messaging messaging = new Messaging(WorkContext.NONE, false);
 
     @Nullable
     BiPredicate<String, PublishOptions> isDurable;

@@ -22,9 +22,4 @@ public record Contact(ProcessId process, List<URI> addresses, Secret secret, Enc
     public Contact {
         addresses = List.copyOf(addresses);
     }
-
-    /** Creates a contact whose messages are encrypted with a secret known only to the two processes. */
-    public Contact(ProcessId process, List<URI> addresses, Secret secret) {
-        this(process, addresses, secret, new Encryption.SharedSecret());
-    }
 }

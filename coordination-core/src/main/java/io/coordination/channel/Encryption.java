@@ -20,21 +20,6 @@ public sealed interface Encryption {
     record Tls(TlsPeer peer) implements Encryption {}
 
     /**
-     * An instance of release 0.2, with which no link is established.
-     *
-     * @param needsCertificates has no effect
-     * @hidden
-     */
-    record Legacy(boolean needsCertificates) implements Encryption {}
-
-    /**
-     * AES-GCM without TLS, for a program that creates its own contacts and secrets.
-     *
-     * @hidden
-     */
-    record SharedSecret() implements Encryption {}
-
-    /**
      * Encryption is not possible, so no link may be established.
      *
      * @param reason a human-readable explanation

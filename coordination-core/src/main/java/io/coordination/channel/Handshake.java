@@ -124,8 +124,6 @@ final class Handshake {
             throw LinkRefusedException.temporary(local.self() + " has not found " + remoteProcess + " in its store.");
         } else if (found.encryption() instanceof Encryption.Impossible impossible) {
             throw new LinkRefusedException(Cause.SECRET, impossible.reason());
-        } else if (found.encryption() instanceof Encryption.Legacy) {
-            throw new LinkRefusedException(Cause.VERSION, "it runs release 0.2. Update one release at a time.");
         }
         contact = found;
         secret = found.secret();
@@ -136,17 +134,6 @@ final class Handshake {
         return contact != null && contact.encryption() instanceof Encryption.Tls tls
                 ? new TlsCipher(tls.peer(), role, hasCertificate)
                 : LinkCipher.NONE;
-    }
-
-    /** Returns the cipher to use once the link has been accepted. */
-    LinkCipher cipherAfterAcceptance(Role role, LinkCipher previous) {
-        return contact == null || contact.encryption() instanceof Encryption.Tls
-                ? previous
-                : new LegacyCipher(
-                        contact.secret(),
-                        role,
-                        Objects.requireNonNull(dialerGreeting),
-                        Objects.requireNonNull(acceptorGreeting));
     }
 
     ProcessId remoteProcess() {

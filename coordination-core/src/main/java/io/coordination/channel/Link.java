@@ -176,9 +176,7 @@ final class Link {
 
     /** Returns whether the message was accepted. */
     boolean offer(Lane lane, Destination destination, Body body) {
-        return state == LinkState.UP
-                && body.length() <= cipher.maxBodyLength()
-                && outgoing.offer(lane, destination, body);
+        return state == LinkState.UP && outgoing.offer(lane, destination, body);
     }
 
     void closeGracefully(String reason) {
@@ -269,7 +267,6 @@ final class Link {
     }
 
     private void onUp(Moment now) {
-        cipher = handshake.cipherAfterAcceptance(dialedNodeId.isEmpty() ? Role.ACCEPTOR : Role.DIALER, cipher);
         state = LinkState.UP;
         nextPingAt = now.nanos();
         listener.onUp();

@@ -23,9 +23,4 @@ interface LinkCipher {
 
     /** {@return the decrypted frames for the link, possibly none} */
     List<Frame> decrypt(Frame frame) throws LinkRefusedException;
-
-    /** {@return the maximum length of a body} */
-    default int maxBodyLength() {
-        return Body.LONGEST;
-    }
 }

@@ -39,19 +39,14 @@ public final class Secret {
 
     /** Returns the proof of one end. The two ends have different proofs, so that neither can replay the other's. */
     String proof(Role role, Greeting dialer, Greeting acceptor) {
-        return Base64.getEncoder().encodeToString(computeMac("coordination link", role, dialer, acceptor));
-    }
-
-    /** Computes a message authentication code. Codes for different purposes are independent of each other. */
-    byte[] computeMac(String purpose, Role role, Greeting dialer, Greeting acceptor) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            updateMac(mac, purpose);
+            updateMac(mac, "coordination link");
             updateMac(mac, role.name());
             updateMac(mac, dialer);
             updateMac(mac, acceptor);
-            return mac.doFinal();
+            return Base64.getEncoder().encodeToString(mac.doFinal());
         } catch (GeneralSecurityException e) {
             throw new LinkException(
                     "This Java runtime does not support " + ALGORITHM

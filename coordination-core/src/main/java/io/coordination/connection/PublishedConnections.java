@@ -7,6 +7,7 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.StateTransfer;
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
@@ -165,8 +166,10 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         if (!isFirstStart) {
             return;
         }
-        synchronizer.subscribe(
-                Subscriber.of(TOPIC, Body.class, this::onMessage).withTransfer(Body.class, new ReportTransfer()));
+        synchronizer.subscribe(Subscriber.of(TOPIC, Body.class, this::onMessage)
+                // A report that cannot be read must not delay the later ones for minutes
+                .withOptions(SubscriberOptions.defaults().withAttempts(5))
+                .withTransfer(Body.class, new ReportTransfer()));
         if (channel != null) {
             AtomicStateManager<ConnectionState, Void> linksConnection = register(INSTANCES);
             channel.watch(change -> workers.execute(() -> updateLinkState(linksConnection)));

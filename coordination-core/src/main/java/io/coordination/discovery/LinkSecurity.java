@@ -11,17 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param secret a secret that the other instance must also know; {@code null} for none
  * @param sslEngineFactory creates engines that present this process's certificate and verify the other instance's;
  *     {@code null} for none
- * @param legacyCipher has no effect
  * @hidden
  */
 @Internal
 public record LinkSecurity(
-        @Nullable String secret,
-        @Nullable Supplier<SSLEngine> sslEngineFactory,
-        @Nullable Boolean legacyCipher) {
+        @Nullable String secret, @Nullable Supplier<SSLEngine> sslEngineFactory) {
 
     /** Allows every registered instance to link. */
-    public static final LinkSecurity DEFAULT = new LinkSecurity(null, null, null);
+    public static final LinkSecurity DEFAULT = new LinkSecurity(null, null);
 
     /** Returns only the type name, so that the secret is never logged. */
     @Override

@@ -50,7 +50,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
     public List<ListenerBacklog> backlogs() {
         List<ListenerBacklog> backlogs = new ArrayList<>();
         Map<ListenerName, Long> deadLetterCounts =
-                topics.hasTables() ? store.deadLetters().counts() : Map.of();
+                topics.usesTables() ? store.deadLetters().counts() : Map.of();
         for (TopicProgress progress : topics.queryBacklogs()) {
             Map<String, TopicProgress> byListener = progress.byListener();
             Cursor start = progress.cursor(Kind.START);
@@ -93,7 +93,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.StoredDeadLett
     }
 
     private List<StoredDeadLetter> find(Filter filter, int maximum) {
-        return topics.hasTables() ? store.deadLetters().find(filter, maximum) : List.of();
+        return topics.usesTables() ? store.deadLetters().find(filter, maximum) : List.of();
     }
 
     @Override

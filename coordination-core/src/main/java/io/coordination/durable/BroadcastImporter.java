@@ -56,7 +56,7 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
         ProcessId sender = Envelope.process(id.sender());
         boolean isInLog =
                 Envelope.isDurable(id) && (sender.equals(topics.context.self()) || logWritingSenders.contains(sender));
-        if (isInLog || envelope.request() != null || !topics.hasTables()) {
+        if (isInLog || envelope.request() != null || !topics.usesTables()) {
             return;
         }
         TopicLog log = topics.context.store().log();

@@ -42,35 +42,6 @@ public record DurableContext(
         Duration unreadableTimeout,
         Messaging messaging) {
 
-    /** Creates a context that only warns about types, and leaves unreadable messages for 15 minutes. */
-    public DurableContext(
-            ProcessId self,
-            PayloadCodec codec,
-            DurableStore store,
-            Supplier<Optional<String>> tableProblem,
-            Observers<MessageObserver> observers,
-            DeadLetters deadLetters,
-            Executor handlerExecutor,
-            TimeSource time,
-            Scheduler scheduler,
-            Duration instanceTimeout,
-            Duration retention) {
-        this(
-                self,
-                codec,
-                store,
-                tableProblem,
-                observers,
-                deadLetters,
-                handlerExecutor,
-                time,
-                scheduler,
-                instanceTimeout,
-                retention,
-                Duration.ofMinutes(15),
-                Messaging.lenient());
-    }
-
     SerialTask createTask(String name, Runnable task, Executor executor) {
         return new SerialTask(name, task, executor, time, scheduler);
     }

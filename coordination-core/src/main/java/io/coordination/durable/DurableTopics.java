@@ -8,13 +8,14 @@ import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.channel.Channel;
 import io.coordination.durable.internal.TimerTopics;
 import io.coordination.durable.internal.TopicReader;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The durable topics of one instance. Pass {@link #outbox} to a {@link SynchronizerBuilder}, and pass the synchronizer
- * that it builds to {@link #around}. If the tables are missing, neither has any effect.
+ * that it builds to {@link #around}.
  *
  * <p>Thread-safe.
  *
@@ -29,7 +30,7 @@ public final class DurableTopics {
     private final LoggedOutbox outbox;
 
     /**
-     * Creates the topics, and checks whether the database has the tables.
+     * Creates the topics without calling the database.
      *
      * @param channel a channel that has not been started yet, or {@code null} if there are no links
      */
@@ -57,9 +58,6 @@ public final class DurableTopics {
      * {@return a synchronizer that decorates the given one, so that subscribers of durable topics read from the log}
      */
     public CrossInstanceSynchronizer around(CrossInstanceSynchronizer broadcast, KeptDeadLetters keptDeadLetters) {
-        if (topics.lacksTables()) {
-            return broadcast;
-        }
         topics.registerReceivers();
         keptDeadLetters.include(backlogs);
         return new LogSynchronizer(broadcast, topics, backlogs);
@@ -72,7 +70,7 @@ public final class DurableTopics {
      *     notified
      */
     public CompletableFuture<@Nullable Void> pause() {
-        return topics.lacksTables() ? CompletableFuture.completedFuture(null) : topics.pause();
+        return topics.pause();
     }
 
     /**
@@ -98,11 +96,8 @@ public final class DurableTopics {
         return backlogs;
     }
 
-    /**
-     * {@return the reason why the tables cannot be used, with a remedy, or {@code null} if no problem is known} Does
-     * not block.
-     */
-    public @Nullable String tableProblem() {
-        return topics.tableProblem();
+    /** {@return why the tables cannot be used, with a remedy} Blocks. Is empty while the database is unavailable. */
+    public Optional<String> findTableProblem() {
+        return topics.findTableProblem();
     }
 }

@@ -50,10 +50,8 @@ final class LocalTopics {
     private final SerialTask heartbeatTask;
     private volatile boolean needsReceivers;
 
-    /** Null until the database has responded. */
-    private volatile @Nullable Boolean hasTables;
-
-    private volatile @Nullable String tableProblem;
+    /** False until the database has confirmed the tables. */
+    private volatile boolean hasTables;
 
     private final AtomicBoolean isPaused = new AtomicBoolean();
 
@@ -77,7 +75,7 @@ final class LocalTopics {
         this.healthySince = context.time().nanos();
         this.lastHeartbeatAt = healthySince;
         topics.forEach(topic -> topicsByName.put(topic, create(topic)));
-        needsReceivers = mayHaveTables();
+        needsReceivers = !topics.isEmpty();
     }
 
     private DurableTopic create(String topic) {
@@ -95,7 +93,9 @@ final class LocalTopics {
 
     void add(String topic) {
         topicsByName.computeIfAbsent(topic, this::create);
-        if (mayHaveTables() && isStarted) {
+        // A publisher in a transaction might not leave a connection for this check
+        findTableProblem().ifPresent(log::error);
+        if (isStarted) {
             heartbeatTask.request();
         }
     }
@@ -114,48 +114,41 @@ final class LocalTopics {
         }
     }
 
-    boolean lacksTables() {
-        return Boolean.FALSE.equals(hasTables);
-    }
-
-    @Nullable
-    String tableProblem() {
-        return tableProblem;
-    }
-
-    boolean isKnownToHaveTables() {
-        return Boolean.TRUE.equals(hasTables);
-    }
-
-    private boolean mayHaveTables() {
+    /** Returns why the tables cannot be used, with a remedy. Is empty while the database is unavailable. */
+    Optional<String> findTableProblem() {
         try {
-            return hasTables();
+            return topicsByName.isEmpty() ? Optional.empty() : checkTables();
         } catch (RuntimeException failure) {
             log.debug("Cannot determine yet whether the database has the tables of durable topics", failure);
-            return true;
+            return Optional.empty();
         }
     }
 
-    /**
-     * Returns whether the tables exist. Throws an exception if this is not yet known and the database is unavailable.
-     * An instance without durable topics does not look for them.
-     */
-    boolean hasTables() {
+    private Optional<String> checkTables() {
+        Optional<String> problem =
+                hasTables ? Optional.empty() : context.tableProblem().get();
+        hasTables = problem.isEmpty();
+        return problem.map("Durable topics need their tables. "::concat);
+    }
+
+    /** Throws an exception unless the tables are known to be usable, or the database confirms that now. */
+    void requireTables() {
+        checkTables().ifPresent(problem -> {
+            throw new IllegalStateException(problem);
+        });
+    }
+
+    /** Returns whether this instance has durable topics. If so, it {@linkplain #requireTables requires their tables}. */
+    boolean usesTables() {
         if (topicsByName.isEmpty()) {
             return false;
         }
-        Boolean known = hasTables;
-        if (known == null) {
-            Optional<String> problem = context.tableProblem().get();
-            tableProblem = problem.orElse(null);
-            known = problem.isEmpty();
-            hasTables = known;
-        }
-        return known;
+        requireTables();
+        return true;
     }
 
     boolean isLogListener(String topic, String listener) {
-        return isKnownToHaveTables() && hasListener(new ListenerName(topic, listener));
+        return hasListener(new ListenerName(topic, listener));
     }
 
     boolean hasListener(ListenerName name) {
@@ -170,7 +163,7 @@ final class LocalTopics {
 
     /** Returns the progress of all topics of the application. Blocks. */
     List<TopicProgress> queryProgress() {
-        return hasTables() ? context.store().cursors().queryProgress("", List.of()) : List.of();
+        return usesTables() ? context.store().cursors().queryProgress("", List.of()) : List.of();
     }
 
     Stream<LogListener> allListeners() {
@@ -191,7 +184,7 @@ final class LocalTopics {
 
     void announce() {
         long now = context.time().nanos();
-        if (now >= nextAnnounceAt && hasTables()) {
+        if (now >= nextAnnounceAt && usesTables()) {
             context.store().log().announce(context.self());
             nextAnnounceAt = now + ANNOUNCE_INTERVAL_NANOS;
         }
@@ -201,7 +194,7 @@ final class LocalTopics {
     void start() {
         isStarted = true;
         try {
-            if (isKnownToHaveTables()) {
+            if (hasTables) {
                 topicsByName.values().forEach(DurableTopic::register);
             }
         } catch (RuntimeException failure) {
@@ -213,14 +206,7 @@ final class LocalTopics {
     }
 
     private void heartbeat() {
-        if (!hasTables()) {
-            allListeners()
-                    .filter(SharedListener.class::isInstance)
-                    .forEach(listener -> log.error(
-                            "The listener \"{}\" receives no messages without the tables of durable"
-                                    + " topics. {} Then restart this instance.",
-                            listener.invoker().name.name(),
-                            tableProblem));
+        if (!usesTables()) {
             return;
         }
         heartbeatTask.requestAfter(HEARTBEAT_INTERVAL);

@@ -136,9 +136,6 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                             + " Use oncePerApplication and a key to handle messages concurrently.",
                     subscriber.name());
         }
-        if (!topics.isKnownToHaveTables()) {
-            BroadcastFallback.subscribe(subscriber, broadcast, topics);
-        }
         return new InstanceListener<>(invoker, topic.scanner);
     }
 
@@ -149,11 +146,9 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         status.subscribers().stream()
                 .filter(progress -> !BroadcastImporter.isImporter(progress))
                 .forEach(progress -> progressByName.put(progress.name(), progress));
-        if (!topics.lacksTables()) {
-            topics.allListeners()
-                    .map(LogListener::progress)
-                    .forEach(progress -> progressByName.put(progress.name(), progress));
-        }
+        topics.allListeners()
+                .map(LogListener::progress)
+                .forEach(progress -> progressByName.put(progress.name(), progress));
         return new MessagesStatus(
                 status.process(),
                 status.state(),

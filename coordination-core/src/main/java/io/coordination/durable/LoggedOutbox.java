@@ -38,8 +38,8 @@ final class LoggedOutbox implements Outbox, MessageLog {
     }
 
     @Override
-    public boolean exists() {
-        return topics.hasTables();
+    public void requireTables() {
+        topics.requireTables();
     }
 
     @Override
@@ -83,7 +83,6 @@ final class LoggedOutbox implements Outbox, MessageLog {
         return add(owner, topic, payload, Headers.NONE);
     }
 
-    /** Called only while the log does not exist. */
     @Override
     public Row add(ProcessId owner, String topic, Body payload, Map<String, String> headers) {
         return outbox.add(owner, topic, payload, headers);
@@ -118,7 +117,7 @@ final class LoggedOutbox implements Outbox, MessageLog {
     /** Called only for an owner that has terminated. */
     @Override
     public List<Row> first(ProcessId owner, int limit) {
-        if (topics.hasTables()) {
+        if (topics.usesTables()) {
             log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Set.of() : topics.topicsByName.keySet());
         }
         return outbox.first(owner, limit);

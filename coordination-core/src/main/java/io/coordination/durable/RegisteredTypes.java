@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * This instance's copy of the {@link ListenerTypes} of one topic. It is read only for messages that have another type
@@ -21,6 +22,9 @@ final class RegisteredTypes {
 
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_KNOWN_TYPES = 1_024;
+
+    /** Stored among the types of a listener that has never read another type as its own. No type name has a comma. */
+    private static final String STRICT = ",strict";
 
     private final String topic;
     private final DurableContext context;
@@ -42,14 +46,20 @@ final class RegisteredTypes {
                 subscriber -> typesByListener.put(subscriber.name(), new DeclaredType(subscriber.type()).names));
         typesByListener.values().removeIf(Set::isEmpty);
         if (!typesByListener.isEmpty()) {
+            Set<String> doubtful = context.messaging().hadStrictTypes()
+                    ? Set.of()
+                    : context.store().types().read(topic).keySet();
+            typesByListener.replaceAll((listener, types) -> doubtful.contains(listener)
+                    ? types
+                    : Stream.concat(types.stream(), Stream.of(STRICT)).collect(Collectors.toSet()));
             context.store().types().add(topic, typesByListener);
         }
     }
 
     PayloadReader.Registered of(String listener) {
         Copy current = copy;
-        return new PayloadReader.Registered(
-                current.typesByListener().getOrDefault(listener, Set.of()), current.allTypes());
+        Set<String> own = current.typesByListener().getOrDefault(listener, Set.of());
+        return new PayloadReader.Registered(own, current.allTypes(), !own.isEmpty() && !own.contains(STRICT));
     }
 
     /**

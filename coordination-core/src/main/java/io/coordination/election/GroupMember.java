@@ -269,7 +269,7 @@ final class GroupMember implements ElectionEffects {
     }
 
     private static LockOptions createLockOptions(Duration lease, Duration waitAtMost) {
-        return LockOptions.defaults()
+        return LockOptions.builtIn()
                 .withLease(lease)
                 .withWaitAtMost(waitAtMost)
                 .withRetryInterval(RETRY_INTERVAL)

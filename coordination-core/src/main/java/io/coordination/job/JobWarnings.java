@@ -45,8 +45,7 @@ final class JobWarnings {
             case STILL_RUNNING -> "An earlier run was still in progress.";
             case CRASH -> "An earlier run had crashed.";
             case NO_THREAD ->
-                "Its thread did not start in time. If the instance was not overloaded or paused, set"
-                        + " coordination.jobs.own-threads=true, or raise spring.task.scheduling.pool.size.";
+                "Its thread did not start in time. The instance was overloaded or paused, or the scheduler that the job names has too few threads.";
             case STORE_UNAVAILABLE -> "The store was unavailable.";
             case NO_INSTANCE -> "No instance was ready to run it.";
             case LOCK_BUSY, MINIMUM_HOLD, PAUSED -> "Its lock was busy.";

@@ -32,8 +32,7 @@ final class LocalRun {
 
     /** Whether this instance still sends heartbeats for the run. */
     boolean isSendingHeartbeats(ClockReading now) {
-        return !hold.isRunEndedAtMaximum()
-                || now.nanos() - startedAt < hold.maximum().toNanos();
+        return now.nanos() - startedAt < hold.maximum().toNanos();
     }
 
     void end(Outcome outcome, @Nullable Throwable failure, ClockReading now) {

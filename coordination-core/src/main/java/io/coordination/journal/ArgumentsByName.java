@@ -2,7 +2,6 @@ package io.coordination.journal;
 
 import io.coordination.journal.internal.Parameter;
 import io.coordination.work.internal.IncompatibleValueException;
-import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Matches the arguments that another version has stored to the parameters of this one. */
-record ArgumentsByName(String operation, List<Parameter> parameters, TypePolicy policy) {
+record ArgumentsByName(List<Parameter> parameters) {
 
     private static final int REMOVED = -1;
 
@@ -63,18 +62,12 @@ record ArgumentsByName(String operation, List<Parameter> parameters, TypePolicy 
             return positions;
         }
         String storedName = names.get(unknown.getFirst());
-        String problem = "The stored argument " + storedName + " has no parameter, and the parameter "
-                + parameters.get(missing.getFirst()).name() + " has no stored argument. If it was renamed, annotate the"
-                + " parameter with @JsonAlias(\"" + storedName + "\"). Otherwise start a version that has it.";
-        boolean haveDistinctTypes =
-                missing.stream().map(i -> parameters.get(i).type()).distinct().count() == missing.size();
-        if (policy.isStrict() || !unknown.equals(missing) || !haveDistinctTypes) {
-            throw new IncompatibleValueException(problem, null);
-        }
-        // Released programs may rename a parameter, because their arguments were matched by position
-        policy.report("The durable operation \"" + operation + "\" matches arguments by position", problem);
-        unknown.forEach(i -> positions.set(i, i));
-        return positions;
+        throw new IncompatibleValueException(
+                "The stored argument " + storedName + " has no parameter, and the parameter "
+                        + parameters.get(missing.getFirst()).name()
+                        + " has no stored argument. If it was renamed, annotate the"
+                        + " parameter with @JsonAlias(\"" + storedName + "\"). Otherwise start a version that has it.",
+                null);
     }
 
     private int positionOf(String name) {

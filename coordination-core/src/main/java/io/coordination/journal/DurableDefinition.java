@@ -45,7 +45,7 @@ record DurableDefinition(
     StoredValues writeArguments(List<? extends @Nullable Object> arguments) {
         if (rollback == null) {
             return refuseFailure("arguments", "must be complete in their fingerprint. ", () -> {
-                report("arguments", context.codec().get().findUnwrittenValue(arguments));
+                requireNoLoss(context.codec().get().findUnwrittenValue(arguments));
                 return StoredValues.NONE;
             });
         }
@@ -83,7 +83,7 @@ record DurableDefinition(
     }
 
     private ArgumentsByName byName() {
-        return new ArgumentsByName(name, parameters, context.typePolicy());
+        return new ArgumentsByName(parameters);
     }
 
     /**
@@ -145,14 +145,14 @@ record DurableDefinition(
         }
         Verification verification = runCodec(part, () -> codec.verify(values, declared, stored.json()));
         return refuseFailure(part, "must stay unchanged in the journal. ", () -> {
-            report(part, verification.loss());
+            requireNoLoss(verification.loss());
             return stored.with(StoredValues.NOTES, verification.notes());
         });
     }
 
-    private void report(String part, @Nullable String loss) {
+    private static void requireNoLoss(@Nullable String loss) {
         if (loss != null) {
-            context.typePolicy().report(subject(part), loss);
+            throw new IllegalArgumentException(loss);
         }
     }
 

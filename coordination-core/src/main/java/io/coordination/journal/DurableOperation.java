@@ -1,13 +1,11 @@
 package io.coordination.journal;
 
 import io.coordination.Internal;
-import io.coordination.lock.LockOptions;
 import io.coordination.operation.AsyncOperationBody;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationBody;
 import io.coordination.operation.OperationInterceptor;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -110,19 +108,6 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         @Override
         public boolean hasRollback() {
             return arguments.definition().rollback() != null;
-        }
-
-        /**
-         * Shortens the default lock lease to the journal's lease. Recovery needs the locks of a crashed owner, which
-         * would otherwise still be held after that owner's lease in the journal has expired.
-         */
-        @Override
-        // Compares by identity, because an equal duration was chosen on purpose
-        public LockOptions lockOptions(LockOptions configured) {
-            Duration lease = components.context().settings().lease();
-            boolean isDefault = configured.renew()
-                    && configured.lease() == LockOptions.defaults().lease();
-            return isDefault && lease.compareTo(configured.lease()) < 0 ? configured.withLease(lease) : configured;
         }
     }
 }

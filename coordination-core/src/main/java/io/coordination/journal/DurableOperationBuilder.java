@@ -3,12 +3,13 @@ package io.coordination.journal;
 import io.coordination.Internal;
 import io.coordination.journal.internal.Parameter;
 import io.coordination.operation.Operation;
-import io.coordination.work.internal.TypePolicy;
+import io.coordination.runtime.SanitizingLogger;
 import io.coordination.work.internal.TypeProblems;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +115,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         if (resultType != Void.class) {
             codec.requireReadable(resultType);
         }
-        reportProblems(codec, context.typePolicy());
+        reportProblems(codec);
         Objects.requireNonNull(components.journal());
         DurableDefinition definition = new DurableDefinition(
                 name,
@@ -132,12 +133,13 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     }
 
     /** Without a rollback, the arguments are only written for their fingerprint, and never read. */
-    private void reportProblems(ValueCodec codec, TypePolicy policy) {
+    private void reportProblems(ValueCodec codec) {
+        Consumer<String> warning = SanitizingLogger.named("io.coordination.types")::warn;
         String subject = "The durable operation \"" + name + "\"";
         for (Type type : arguments.types()) {
             TypeProblems problems = codec.findProblems(type);
-            (rollback == null ? new TypeProblems(null, problems.ignoredFields()) : problems).report(subject, policy);
+            (rollback == null ? new TypeProblems(null, problems.ignoredFields()) : problems).report(subject, warning);
         }
-        codec.findProblems(resultType).report(subject, policy);
+        codec.findProblems(resultType).report(subject, warning);
     }
 }

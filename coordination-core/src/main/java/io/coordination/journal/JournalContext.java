@@ -8,7 +8,6 @@ import io.coordination.operation.OperationObserver;
 import io.coordination.runtime.SerialTask;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.List;
@@ -40,35 +39,8 @@ public record JournalContext(
         Executor workers,
         TimeSource time,
         Scheduler scheduler,
-        TypePolicy typePolicy,
         WorkContext workContext,
         Predicate<Resource> isLeaderLock) {
-
-    /** Creates a context that only warns about types, carries no context of the caller, and knows no elections. */
-    public JournalContext(
-            JournalSettings settings,
-            Supplier<Journal> journal,
-            Supplier<ValueCodec> codec,
-            Supplier<AtomicOperationExecutor> executor,
-            Supplier<DistributedLockManager> locks,
-            Supplier<List<OperationObserver>> observers,
-            Executor workers,
-            TimeSource time,
-            Scheduler scheduler) {
-        this(
-                settings,
-                journal,
-                codec,
-                executor,
-                locks,
-                observers,
-                workers,
-                time,
-                scheduler,
-                new TypePolicy(false),
-                WorkContext.NONE,
-                lock -> false);
-    }
 
     SerialTask createTask(String name, Runnable task) {
         return new SerialTask(name, task, workers, time, scheduler);

@@ -221,8 +221,11 @@ final class Recovery {
 
     private static <T extends @Nullable Object> Operation<T> createRecoveryOperation(OperationBody<T> body) {
         return Operation.of(OPERATION_NAME, body)
-                .withOptions(options ->
-                        OperationOptions.defaults().withTimeout(null).withCancelGrace(options.cancelGrace()));
+                .withOptions(options -> OperationOptions.defaults()
+                        .asConfigured()
+                        .withTimeout(null)
+                        .withQueueTimeout(null)
+                        .withCancelGrace(options.cancelGrace()));
     }
 
     private static <T extends @Nullable Object> OperationBody<T> asRollback(Callable<T> work) {

@@ -282,7 +282,7 @@ final class Takeover {
         try {
             for (Resource lock : locks) {
                 if (!heldLeases.containsKey(lock)) {
-                    LockOptions options = LockOptions.defaults()
+                    LockOptions options = LockOptions.builtIn()
                             .withLease(context.settings().lease())
                             .withWaitAtMost(lockTimeout)
                             .withFenced(rollbackRunner

@@ -134,11 +134,6 @@ final class LeaseHandle implements FenceableLease {
     }
 
     @Override
-    public boolean ignoresConfiguredFencing() {
-        return isViewFenced == null && !isFenced() && manager.workListeners.needsFencingWarning(grant.waiter.requested);
-    }
-
-    @Override
     public Lease withFenced(boolean fenced) {
         return new LeaseHandle(grant, manager, fenced);
     }
@@ -428,7 +423,7 @@ final class LeaseHandle implements FenceableLease {
         // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
         grant.isWithoutFrame = true;
-        if (isFenced() || ignoresConfiguredFencing()) {
+        if (isFenced()) {
             manager.frames.addWithoutFrame(this);
         }
     }

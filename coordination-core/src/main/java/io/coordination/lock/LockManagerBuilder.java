@@ -128,7 +128,7 @@ public final class LockManagerBuilder {
         return this;
     }
 
-    /** Sets the options by resource name. */
+    /** Sets the options by resource name. An option that is not set there has the value of {@link #defaultOptions}. */
     public LockManagerBuilder namedOptions(Map<String, LockOptions> value) {
         return namedOptions(value, UnaryOperator.identity());
     }

@@ -1,40 +1,18 @@
 package io.coordination.lock;
 
+import io.coordination.Internal;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.Bounds;
+import io.coordination.runtime.internal.OptionValues;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options for acquiring and holding a lease. Immutable; the {@code with...} methods return a copy.
- *
- * @param lease how long the lease remains valid after the last successful renewal; default 30 s
- * @param waitAtMost how long to wait for the lease; zero to try once, or null for {@code retryInterval * maxRetries}
- * @param retryInterval the minimum delay between a waiter's attempts; default 100 ms
- * @param maxRetries multiplied by {@code retryInterval} to give the default wait; default 300
- * @param maximumHold the time after which the lease ends even if its holder is still running, unless
- *     {@code minimumHold} is longer; default 10 minutes
- * @param onLost what happens to the code running under the lease if the lease is lost; default {@link OnLost#REPORT}
- * @param renew whether the lease is renewed automatically; if not, it ends after {@code lease}; default true
- * @param minimumHold the minimum time the lock is held, even if the holder finishes or crashes earlier; with the peers
- *     store, it is kept for at most one lease duration after the holder has terminated; default zero
- * @param permits the maximum number of concurrent holders across all instances; from 1 to {@value #MAXIMUM_PERMITS},
- *     default 1
- * @param fenced whether the Spring Boot starter fences the database transactions under the lease, so that a holder that
- *     pauses past its lease cannot overwrite the work of the next one; default false
+ * Options for acquiring and holding a lease. Immutable; the {@code with...} methods return a copy. An option that was
+ * not set takes the value that is configured for the lock.
  */
-public record LockOptions(
-        Duration lease,
-        @Nullable Duration waitAtMost,
-        Duration retryInterval,
-        int maxRetries,
-        Duration maximumHold,
-        OnLost onLost,
-        boolean renew,
-        Duration minimumHold,
-        int permits,
-        boolean fenced) {
+public final class LockOptions {
 
     /** The maximum value of any duration option. */
     public static final Duration LONGEST = Duration.ofDays(365);
@@ -44,33 +22,35 @@ public record LockOptions(
 
     private static final Duration MIN_LEASE = Duration.ofMillis(1);
 
-    private static final LockOptions DEFAULTS = new LockOptions(
-            Duration.ofSeconds(30),
-            null,
-            Duration.ofMillis(100),
-            300,
-            Duration.ofMinutes(10),
-            OnLost.REPORT,
-            true,
-            Duration.ZERO);
+    private static final LockOptions DEFAULTS = new LockOptions(new LockOptions(
+                    Duration.ofSeconds(10),
+                    null,
+                    Duration.ofMillis(100),
+                    300,
+                    Duration.ofMinutes(10),
+                    OnLost.REPORT,
+                    true,
+                    Duration.ZERO,
+                    1,
+                    true)
+            .values.asDefaults());
 
-    public LockOptions {
-        Bounds.requireBetween("lease", lease, MIN_LEASE, LONGEST);
-        Bounds.requirePositive("retryInterval", retryInterval, LONGEST);
-        Bounds.requirePositive("maximumHold", maximumHold, LONGEST);
-        Objects.requireNonNull(onLost, "onLost");
-        if (waitAtMost != null && waitAtMost.isNegative()) {
-            throw new IllegalArgumentException("waitAtMost must not be negative, but was " + LogText.of(waitAtMost)
-                    + ". Zero tries once; null means retryInterval times maxRetries.");
-        } else if (waitAtMost != null) {
-            Bounds.requireBetween("waitAtMost", waitAtMost, Duration.ZERO, LONGEST);
-        }
-        Bounds.requireBetween("minimumHold", minimumHold, Duration.ZERO, LONGEST);
-        Bounds.requireNotNegative("maxRetries", maxRetries);
-        Bounds.requireBetween("permits", permits, 1, MAXIMUM_PERMITS);
+    private enum Option {
+        LEASE,
+        WAIT_AT_MOST,
+        RETRY_INTERVAL,
+        MAX_RETRIES,
+        MAXIMUM_HOLD,
+        ON_LOST,
+        RENEW,
+        MINIMUM_HOLD,
+        PERMITS,
+        FENCED
     }
 
-    /** Creates options without fencing. */
+    private final OptionValues<Option> values;
+
+    /** Creates options that set every value, so that no configured value applies. */
     public LockOptions(
             Duration lease,
             @Nullable Duration waitAtMost,
@@ -80,109 +60,217 @@ public record LockOptions(
             OnLost onLost,
             boolean renew,
             Duration minimumHold,
-            int permits) {
-        this(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, false);
+            int permits,
+            boolean fenced) {
+        this(OptionValues.empty(Option.class)
+                .with(Option.LEASE, lease)
+                .with(Option.WAIT_AT_MOST, waitAtMost)
+                .with(Option.RETRY_INTERVAL, retryInterval)
+                .with(Option.MAX_RETRIES, maxRetries)
+                .with(Option.MAXIMUM_HOLD, maximumHold)
+                .with(Option.ON_LOST, onLost)
+                .with(Option.RENEW, renew)
+                .with(Option.MINIMUM_HOLD, minimumHold)
+                .with(Option.PERMITS, permits)
+                .with(Option.FENCED, fenced));
     }
 
-    /** Creates options with one permit and without fencing. */
-    public LockOptions(
-            Duration lease,
-            @Nullable Duration waitAtMost,
-            Duration retryInterval,
-            int maxRetries,
-            Duration maximumHold,
-            OnLost onLost,
-            boolean renew,
-            Duration minimumHold) {
-        this(lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, 1);
+    private LockOptions(OptionValues<Option> values) {
+        this.values = values;
+        Bounds.requireBetween("lease", lease(), MIN_LEASE, LONGEST);
+        Bounds.requirePositive("retryInterval", retryInterval(), LONGEST);
+        Bounds.requirePositive("maximumHold", maximumHold(), LONGEST);
+        Objects.requireNonNull(onLost());
+        Duration waitAtMost = waitAtMost();
+        if (waitAtMost != null && waitAtMost.isNegative()) {
+            throw new IllegalArgumentException("waitAtMost must not be negative, but was " + LogText.of(waitAtMost)
+                    + ". Zero tries once; null means retryInterval times maxRetries.");
+        } else if (waitAtMost != null) {
+            Bounds.requireBetween("waitAtMost", waitAtMost, Duration.ZERO, LONGEST);
+        }
+        Bounds.requireBetween("minimumHold", minimumHold(), Duration.ZERO, LONGEST);
+        Bounds.requireNotNegative("maxRetries", maxRetries());
+        Bounds.requireBetween("permits", permits(), 1, MAXIMUM_PERMITS);
     }
 
     /**
-     * {@return the fixed defaults: lease 30 s, renewed; wait 30 s; hold at most 10 minutes; report a loss; not fenced}
-     * No property changes them, not even {@code coordination.defaults}. To change one of the configured options, start
-     * from {@link DistributedLockManager#optionsFor}.
+     * {@return options of which none is set} A lock manager replaces their values by the configured ones, which
+     * {@link DistributedLockManager#optionsFor} returns.
      */
     public static LockOptions defaults() {
         return DEFAULTS;
     }
 
-    public LockOptions withLease(Duration value) {
-        return new LockOptions(
-                value, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
-    }
-
-    public LockOptions withWaitAtMost(@Nullable Duration value) {
-        return new LockOptions(
-                lease, value, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
-    }
-
-    public LockOptions withRetryInterval(Duration value) {
-        return new LockOptions(
-                lease, waitAtMost, value, maxRetries, maximumHold, onLost, renew, minimumHold, permits, fenced);
+    /** {@return how long the lease remains valid after the last successful renewal} Default 10 s. */
+    public Duration lease() {
+        return (Duration) get(Option.LEASE);
     }
 
     /**
-     * {@return a copy with the given number of retries} They replace the configured {@code waitAtMost} of the lock, but
-     * not a different one.
+     * {@return how long to wait for the lease} Zero tries once. Null, the default, stands for {@code retryInterval *
+     * maxRetries}.
      */
+    public @Nullable Duration waitAtMost() {
+        return (Duration) values.get(Option.WAIT_AT_MOST);
+    }
+
+    /** {@return the minimum delay between a waiter's attempts} Default 100 ms. */
+    public Duration retryInterval() {
+        return (Duration) get(Option.RETRY_INTERVAL);
+    }
+
+    /** {@return the number of retry intervals to wait if there is no {@link #waitAtMost()}} Default 300. */
+    public int maxRetries() {
+        return (int) get(Option.MAX_RETRIES);
+    }
+
+    /**
+     * {@return the time after which the lease ends even if its holder is still running} A longer {@link
+     * #minimumHold()} takes precedence. Default 10 minutes.
+     */
+    public Duration maximumHold() {
+        return (Duration) get(Option.MAXIMUM_HOLD);
+    }
+
+    /** {@return what happens to the code under the lease if the lease is lost} Default {@link OnLost#REPORT}. */
+    public OnLost onLost() {
+        return (OnLost) get(Option.ON_LOST);
+    }
+
+    /**
+     * {@return whether the lease is renewed automatically} If not, it ends after {@link #lease()}. Default true.
+     */
+    public boolean renew() {
+        return (boolean) get(Option.RENEW);
+    }
+
+    /**
+     * {@return the minimum time the lock is held, even if the holder finishes or crashes earlier} With the peers
+     * store, it is kept for at most one lease duration after the holder has terminated. Default zero.
+     */
+    public Duration minimumHold() {
+        return (Duration) get(Option.MINIMUM_HOLD);
+    }
+
+    /**
+     * {@return the maximum number of concurrent holders across all instances} From 1, the default, to {@value
+     * #MAXIMUM_PERMITS}.
+     */
+    public int permits() {
+        return (int) get(Option.PERMITS);
+    }
+
+    /**
+     * {@return whether the Spring Boot starter fences the database transactions under the lease} A holder that pauses
+     * past its lease then cannot overwrite the work of the next one. Default true.
+     */
+    public boolean fenced() {
+        return (boolean) get(Option.FENCED);
+    }
+
+    public LockOptions withLease(Duration value) {
+        return new LockOptions(values.with(Option.LEASE, value));
+    }
+
+    public LockOptions withWaitAtMost(@Nullable Duration value) {
+        return new LockOptions(values.with(Option.WAIT_AT_MOST, value));
+    }
+
+    public LockOptions withRetryInterval(Duration value) {
+        return new LockOptions(values.with(Option.RETRY_INTERVAL, value));
+    }
+
+    /** {@return a copy with the given number of retries} They replace a {@code waitAtMost} that is only configured. */
     public LockOptions withMaxRetries(int value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, value, maximumHold, onLost, renew, minimumHold, permits, fenced);
+        OptionValues<Option> changed = values.with(Option.MAX_RETRIES, value);
+        return new LockOptions(values.isSet(Option.WAIT_AT_MOST) ? changed : changed.with(Option.WAIT_AT_MOST, null));
     }
 
     public LockOptions withMaximumHold(Duration value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, value, onLost, renew, minimumHold, permits, fenced);
+        return new LockOptions(values.with(Option.MAXIMUM_HOLD, value));
     }
 
     public LockOptions withOnLost(OnLost value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, value, renew, minimumHold, permits, fenced);
+        return new LockOptions(values.with(Option.ON_LOST, value));
     }
 
     public LockOptions withRenew(boolean value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, value, minimumHold, permits, fenced);
+        return new LockOptions(values.with(Option.RENEW, value));
     }
 
     public LockOptions withMinimumHold(Duration value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, value, permits, fenced);
+        return new LockOptions(values.with(Option.MINIMUM_HOLD, value));
     }
 
     public LockOptions withPermits(int value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, value, fenced);
+        return new LockOptions(values.with(Option.PERMITS, value));
     }
 
     public LockOptions withFenced(boolean value) {
-        return new LockOptions(
-                lease, waitAtMost, retryInterval, maxRetries, maximumHold, onLost, renew, minimumHold, permits, value);
+        return new LockOptions(values.with(Option.FENCED, value));
     }
 
-    /** Drops a wait that only stems from the configuration, if the caller has chosen a number of retries. */
-    LockOptions preferringOwnRetries(LockOptions configured) {
-        boolean hasOwnRetries = maxRetries != configured.maxRetries && maxRetries != DEFAULTS.maxRetries;
-        return hasOwnRetries && Objects.equals(waitAtMost, configured.waitAtMost) ? withWaitAtMost(null) : this;
+    /**
+     * {@return the options that were set here, and the values of {@code fallback} for all others}
+     *
+     * @hidden
+     */
+    @Internal
+    public LockOptions orElse(LockOptions fallback) {
+        return values.isComplete() ? this : new LockOptions(values.orElse(fallback.values));
     }
 
-    /** Whether these options have kept the lease of the fixed defaults, although another one is configured. */
-    // Compares by identity, because an equal duration was chosen on purpose
-    boolean ignores(LockOptions configured) {
-        return lease == DEFAULTS.lease && !lease.equals(configured.lease);
+    /**
+     * {@return these values as configured ones, which no other configuration replaces}
+     *
+     * @hidden
+     */
+    @Internal
+    public LockOptions asConfigured() {
+        return new LockOptions(values.asConfigured());
+    }
+
+    /**
+     * {@return the options of the starter's own locks} They ignore the configuration, and are not fenced.
+     *
+     * @hidden
+     */
+    @Internal
+    public static LockOptions builtIn() {
+        return DEFAULTS.withFenced(false).asConfigured();
     }
 
     /** Returns the maximum time for which a lease is held while its holder is still running. */
     Duration effectiveMaximumHold() {
-        return minimumHold.compareTo(maximumHold) > 0 ? minimumHold : maximumHold;
+        return minimumHold().compareTo(maximumHold()) > 0 ? minimumHold() : maximumHold();
     }
 
     /** Returns the wait in nanoseconds, from either {@code waitAtMost} or the retry settings. */
     long waitNanos() {
+        Duration waitAtMost = waitAtMost();
         if (waitAtMost != null) {
             return waitAtMost.toNanos();
         }
         return Math.min(
-                LONGEST.toNanos(), Math.multiplyExact(retryInterval.toNanos() / 1_000, (long) maxRetries) * 1_000);
+                LONGEST.toNanos(), Math.multiplyExact(retryInterval().toNanos() / 1_000, (long) maxRetries()) * 1_000);
+    }
+
+    private Object get(Option option) {
+        return Objects.requireNonNull(values.get(option), option.name());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LockOptions that && values.equals(that.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return values.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "LockOptions" + values;
     }
 }

@@ -23,6 +23,11 @@ public final class LockSets {
 
     private LockSets() {}
 
+    /** Returns the locks with their configured values for the options that were not set. */
+    public static LockSet configure(DistributedLockManager manager, LockSet locks) {
+        return locks.mapOptions((resource, options) -> options.orElse(manager.optionsFor(resource)));
+    }
+
     /** Equivalent to {@link DistributedLockManager#acquireAll(LockSet)}. */
     public static Lease acquire(DistributedLockManager manager, LockSet locks) throws InterruptedException {
         return locks.isPlainLock()

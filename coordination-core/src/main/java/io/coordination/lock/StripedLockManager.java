@@ -3,7 +3,6 @@ package io.coordination.lock;
 import io.coordination.lock.internal.WaitTracer;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SystemScheduler;
-import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
@@ -71,8 +70,7 @@ final class StripedLockManager implements DistributedLockManager {
         this.time = builder.timeSource;
         this.executor = builder.executor;
         this.decorator = builder.decorator;
-        this.configured = new ConfiguredOptions(
-                builder.defaultOptions, builder.namedOptions, builder.optionsKeyMapper, new WarningLimit());
+        this.configured = new ConfiguredOptions(builder.defaultOptions, builder.namedOptions, builder.optionsKeyMapper);
         this.maxLease = store.longestLease();
         this.tickets = tickets;
         this.frames = new ThreadFrames(builder.workListeners);
@@ -87,7 +85,7 @@ final class StripedLockManager implements DistributedLockManager {
                 this::stripe,
                 frames,
                 hasSharedLeases,
-                new WorkListeners(builder.workListeners, builder.fencing, configured::needsFencingWarning, time),
+                new WorkListeners(builder.workListeners, builder.fencing, time),
                 new HoldLimit(maxLease),
                 this::toAsyncCallback);
         if (builder.fencing != null) {

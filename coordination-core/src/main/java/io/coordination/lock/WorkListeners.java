@@ -5,7 +5,6 @@ import io.coordination.lock.internal.FencingListener;
 import io.coordination.runtime.internal.ThreadState;
 import io.coordination.time.TimeSource;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,6 @@ final class WorkListeners {
 
     private final List<LockedWorkListener> listeners;
     private final @Nullable FencingListener fencing;
-    private final Predicate<Resource> needsFencingWarning;
     private final TimeSource time;
     private final ThreadState<LastCall> lastCall = new ThreadState<>(LastCall::new);
 
@@ -29,19 +27,10 @@ final class WorkListeners {
         FencingToken token;
     }
 
-    WorkListeners(
-            List<LockedWorkListener> listeners,
-            @Nullable FencingListener fencing,
-            Predicate<Resource> needsFencingWarning,
-            TimeSource time) {
-        this.needsFencingWarning = needsFencingWarning;
+    WorkListeners(List<LockedWorkListener> listeners, @Nullable FencingListener fencing, TimeSource time) {
         this.fencing = fencing;
         this.listeners = List.copyOf(listeners);
         this.time = time;
-    }
-
-    boolean needsFencingWarning(Resource resource) {
-        return fencing != null && needsFencingWarning.test(resource);
     }
 
     /** Not skipped for re-entry, because the thread may be in another transaction by then. */

@@ -6,7 +6,6 @@ import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
-import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
@@ -81,8 +80,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                 builder.locks,
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
                 new AtomicLong(),
-                new StoredDependencies(stepLock, builder.storedSuccesses),
-                new WarningLimit());
+                new StoredDependencies(stepLock, builder.storedSuccesses));
         nestedRunner = new NestedOperationRunner(stepLock, submitter, lender, runner);
     }
 

@@ -26,14 +26,14 @@ final class LockWaits {
 
     private final Set<OperationTask> withoutSlot = new HashSet<>();
 
-    /** @param maxWithoutSlot bounds the waiting threads; 0 if operations keep their slots */
+    /** @param maxWithoutSlot bounds the waiting threads */
     LockWaits(OperationScheduler scheduler, int maxWithoutSlot) {
         this.scheduler = scheduler;
         this.maxWithoutSlot = maxWithoutSlot;
     }
 
     void onStarted(OperationTask task, long now) {
-        task.mayLoseSlot = maxWithoutSlot > 0 && task.hasSlot && task.operation.lock() != null;
+        task.mayLoseSlot = task.hasSlot && task.operation.lock() != null;
         if (task.mayLoseSlot) {
             withSlot.put(task, now + THRESHOLD.toNanos());
         }

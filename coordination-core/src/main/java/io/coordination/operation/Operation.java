@@ -253,7 +253,9 @@ public final class Operation<T extends @Nullable Object> {
 
     /** {@return the effective options, using {@code defaults} for those that were not set} */
     public OperationOptions options(OperationOptions defaults) {
-        return settings.optionsCustomizer == null ? defaults : settings.optionsCustomizer.apply(defaults);
+        return settings.optionsCustomizer == null
+                ? defaults
+                : settings.optionsCustomizer.apply(defaults).orElse(defaults);
     }
 
     /**
@@ -298,9 +300,7 @@ public final class Operation<T extends @Nullable Object> {
 
     @Nullable
     LockSet lock() {
-        return settings.lock == null || settings.interceptor == null
-                ? settings.lock
-                : settings.lock.withOptions(settings.interceptor::lockOptions);
+        return settings.lock;
     }
 
     OperationInterceptor.@Nullable Factory interceptor() {

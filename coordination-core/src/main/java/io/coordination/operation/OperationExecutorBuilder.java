@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationExecutorBuilder {
 
     String name = "operations";
-    private int concurrency = 1;
-    private boolean releaseSlotOnLockWait;
+    private int concurrency = 256;
     private int queueCapacity = 1024;
     private int reservedForCritical = -1;
     WhenFull whenFull = WhenFull.REJECT;
@@ -32,7 +31,7 @@ public final class OperationExecutorBuilder {
     Duration stallThreshold = Duration.ofSeconds(60);
     boolean runQueuedAtShutDown;
     Duration shutDownTimeout = Duration.ofSeconds(30);
-    OperationOptions defaultOptions = OperationOptions.defaults();
+    OperationOptions defaultOptions = OperationOptions.defaults().asConfigured();
     TimeSource timeSource = new SystemTimeSource();
 
     @Nullable
@@ -60,18 +59,10 @@ public final class OperationExecutorBuilder {
 
     /**
      * Sets the number of operations that run concurrently. If it is greater than one, one slot is reserved for critical
-     * operations. Defaults to 1.
+     * operations. Defaults to 256.
      */
     public OperationExecutorBuilder concurrency(int value) {
         concurrency = Bounds.requirePositive("concurrency", value);
-        return this;
-    }
-
-    /**
-     * Sets whether an operation gives its execution slot to another one when it has waited 100 ms for its lock. It continues as soon as it has the lock, even if all slots are in use. At most {@link #queueCapacity} operations wait in this way. Defaults to false.
-     */
-    public OperationExecutorBuilder releaseSlotOnLockWait(boolean value) {
-        releaseSlotOnLockWait = value;
         return this;
     }
 
@@ -146,7 +137,7 @@ public final class OperationExecutorBuilder {
 
     /** Sets the default options for operations. */
     public OperationExecutorBuilder defaultOptions(OperationOptions value) {
-        defaultOptions = Objects.requireNonNull(value, "defaultOptions");
+        defaultOptions = Objects.requireNonNull(value, "defaultOptions").asConfigured();
         return this;
     }
 
@@ -228,7 +219,7 @@ public final class OperationExecutorBuilder {
     }
 
     int maxLockWaitsWithoutSlot() {
-        return releaseSlotOnLockWait ? queueCapacity : 0;
+        return queueCapacity;
     }
 
     SchedulingRules schedulingRules() {

@@ -1,7 +1,6 @@
 package io.coordination.operation;
 
 import io.coordination.Internal;
-import io.coordination.lock.LockOptions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +33,6 @@ public interface OperationInterceptor {
          * reported.
          */
         boolean hasRollback();
-
-        /** {@return the options with which a lock of the operation is acquired} */
-        LockOptions lockOptions(LockOptions options);
     }
 
     /**

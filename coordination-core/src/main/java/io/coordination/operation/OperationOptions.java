@@ -1,48 +1,18 @@
 package io.coordination.operation;
 
+import io.coordination.Internal;
 import io.coordination.runtime.internal.Bounds;
 import io.coordination.runtime.internal.ExponentialBackoff;
+import io.coordination.runtime.internal.OptionValues;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options for running an operation. Immutable; {@code with...} methods return a copy. If several time limits apply to
- * an operation, the earliest one wins.
- *
- * @param priority default {@link Priority#MEDIUM}
- * @param timeout how long the body may run, measured from the moment the operation starts; null for no limit; default
- *     30 s
- * @param queueTimeout how long the operation may wait for its turn, including the wait for dependencies; null, the
- *     default, for no limit
- * @param deadline the time allowed from submission to the end of the body; null, the default, for no limit. A nested
- *     operation is also limited by the remaining time of the outer operation.
- * @param interrupt whether a body that must stop is interrupted, in addition to being signaled through its context;
- *     default true
- * @param cancelGrace how long a body that was asked to stop may take to exit before it is considered abandoned; default
- *     5 s
- * @param onAbandoned what happens to the execution slot of an abandoned operation; default {@link OnAbandoned#HOLD}
- * @param retries how many times a body that threw is retried, in the same execution slot and before anything is rolled
- *     back; default 0
- * @param retryBackoff the delay before the first retry, doubled for each further retry; default 100 ms
- * @param rollbackTimeout how long one rollback may take, including all its attempts; default 30 s
- * @param rollbackAttempts the total number of attempts for a rollback that throws; default 3
- * @param whenDuplicate what happens if an unfinished operation has the same id; default {@link WhenDuplicate#REJECT}
+ * Options for running an operation. Immutable; {@code with...} methods return a copy. An option that was not set takes
+ * the value that is configured for the executor. If several time limits apply to an operation, the earliest one wins.
  */
-public record OperationOptions(
-        Priority priority,
-        @Nullable Duration timeout,
-        @Nullable Duration queueTimeout,
-        @Nullable Duration deadline,
-        boolean interrupt,
-        Duration cancelGrace,
-        OnAbandoned onAbandoned,
-        int retries,
-        Duration retryBackoff,
-        Duration rollbackTimeout,
-        int rollbackAttempts,
-        WhenDuplicate whenDuplicate) {
+public final class OperationOptions {
 
     /** The maximum duration that any option accepts. */
     public static final Duration LONGEST = Duration.ofDays(365);
@@ -50,115 +20,231 @@ public record OperationOptions(
     private static final int MAX_ATTEMPTS = 1_000;
     private static final int MAX_DOUBLINGS = 20;
 
-    private static final OperationOptions DEFAULTS = new OperationOptions(
-            Priority.MEDIUM,
-            Duration.ofSeconds(30),
-            null,
-            null,
-            true,
-            Duration.ofSeconds(5),
-            OnAbandoned.HOLD,
-            0,
-            Duration.ofMillis(100),
-            Duration.ofSeconds(30),
-            3,
-            WhenDuplicate.REJECT);
+    private static final OperationOptions DEFAULTS = new OperationOptions(new OperationOptions(
+                    Priority.MEDIUM,
+                    Duration.ofSeconds(30),
+                    Duration.ofSeconds(30),
+                    null,
+                    true,
+                    Duration.ofSeconds(5),
+                    OnAbandoned.HOLD,
+                    0,
+                    Duration.ofMillis(100),
+                    Duration.ofSeconds(30),
+                    3,
+                    WhenDuplicate.REJECT)
+            .values.asDefaults());
 
-    public OperationOptions {
-        Objects.requireNonNull(priority, "priority");
-        Objects.requireNonNull(onAbandoned, "onAbandoned");
-        Objects.requireNonNull(whenDuplicate, "whenDuplicate");
-        requirePositiveIfSet("timeout", timeout);
-        requirePositiveIfSet("queueTimeout", queueTimeout);
-        requirePositiveIfSet("deadline", deadline);
-        Bounds.requireBetween("cancelGrace", cancelGrace, Duration.ZERO, LONGEST);
-        Bounds.requireBetween("retryBackoff", retryBackoff, Duration.ZERO, LONGEST);
-        Bounds.requirePositive("rollbackTimeout", rollbackTimeout, LONGEST);
-        Bounds.requireBetween("retries", retries, 0, MAX_ATTEMPTS);
-        Bounds.requireBetween("rollbackAttempts", rollbackAttempts, 1, MAX_ATTEMPTS);
+    private enum Option {
+        PRIORITY,
+        TIMEOUT,
+        QUEUE_TIMEOUT,
+        DEADLINE,
+        INTERRUPT,
+        CANCEL_GRACE,
+        ON_ABANDONED,
+        RETRIES,
+        RETRY_BACKOFF,
+        ROLLBACK_TIMEOUT,
+        ROLLBACK_ATTEMPTS,
+        WHEN_DUPLICATE
     }
 
-    /** {@return the defaults: medium priority, a timeout of 30 s for the body, and no queue timeout} No property changes them. To change one of the configured options, start from {@link AtomicOperationExecutor#optionsFor}. */
+    private final OptionValues<Option> values;
+
+    /** Creates options that set every value, so that no configured value applies. */
+    public OperationOptions(
+            Priority priority,
+            @Nullable Duration timeout,
+            @Nullable Duration queueTimeout,
+            @Nullable Duration deadline,
+            boolean interrupt,
+            Duration cancelGrace,
+            OnAbandoned onAbandoned,
+            int retries,
+            Duration retryBackoff,
+            Duration rollbackTimeout,
+            int rollbackAttempts,
+            WhenDuplicate whenDuplicate) {
+        this(OptionValues.empty(Option.class)
+                .with(Option.PRIORITY, priority)
+                .with(Option.TIMEOUT, timeout)
+                .with(Option.QUEUE_TIMEOUT, queueTimeout)
+                .with(Option.DEADLINE, deadline)
+                .with(Option.INTERRUPT, interrupt)
+                .with(Option.CANCEL_GRACE, cancelGrace)
+                .with(Option.ON_ABANDONED, onAbandoned)
+                .with(Option.RETRIES, retries)
+                .with(Option.RETRY_BACKOFF, retryBackoff)
+                .with(Option.ROLLBACK_TIMEOUT, rollbackTimeout)
+                .with(Option.ROLLBACK_ATTEMPTS, rollbackAttempts)
+                .with(Option.WHEN_DUPLICATE, whenDuplicate));
+    }
+
+    private OperationOptions(OptionValues<Option> values) {
+        this.values = values;
+        Objects.requireNonNull(priority());
+        Objects.requireNonNull(onAbandoned());
+        Objects.requireNonNull(whenDuplicate());
+        requirePositiveIfSet("timeout", timeout());
+        requirePositiveIfSet("queueTimeout", queueTimeout());
+        requirePositiveIfSet("deadline", deadline());
+        Bounds.requireBetween("cancelGrace", cancelGrace(), Duration.ZERO, LONGEST);
+        Bounds.requireBetween("retryBackoff", retryBackoff(), Duration.ZERO, LONGEST);
+        Bounds.requirePositive("rollbackTimeout", rollbackTimeout(), LONGEST);
+        Bounds.requireBetween("retries", retries(), 0, MAX_ATTEMPTS);
+        Bounds.requireBetween("rollbackAttempts", rollbackAttempts(), 1, MAX_ATTEMPTS);
+    }
+
+    /**
+     * {@return options of which none is set} An executor replaces their values by the configured ones, which
+     * {@link AtomicOperationExecutor#defaultOptions} returns.
+     */
     public static OperationOptions defaults() {
         return DEFAULTS;
     }
 
-    /** {@return a copy with the given {@link #priority()}} */
+    /** {@return the priority in the queue} Default {@link Priority#MEDIUM}. */
+    public Priority priority() {
+        return (Priority) get(Option.PRIORITY);
+    }
+
+    /** {@return how long the body may run after the operation has started, or null for no limit} Default 30 s. */
+    public @Nullable Duration timeout() {
+        return (Duration) values.get(Option.TIMEOUT);
+    }
+
+    /**
+     * {@return how long the operation may wait for its turn and its dependencies, or null for no limit} Default 30 s.
+     */
+    public @Nullable Duration queueTimeout() {
+        return (Duration) values.get(Option.QUEUE_TIMEOUT);
+    }
+
+    /**
+     * {@return the time allowed from submission to the end of the body} Null, the default, sets no limit. A nested
+     * operation is also limited by the remaining time of the outer operation.
+     */
+    public @Nullable Duration deadline() {
+        return (Duration) values.get(Option.DEADLINE);
+    }
+
+    /**
+     * {@return whether a body that must stop is interrupted, in addition to being signaled through its context}
+     * Default true.
+     */
+    public boolean interrupt() {
+        return (boolean) get(Option.INTERRUPT);
+    }
+
+    /**
+     * {@return how long a body that was asked to stop may take to exit before it is considered abandoned} Default 5 s.
+     */
+    public Duration cancelGrace() {
+        return (Duration) get(Option.CANCEL_GRACE);
+    }
+
+    /** {@return what happens to the execution slot of an abandoned operation} Default {@link OnAbandoned#HOLD}. */
+    public OnAbandoned onAbandoned() {
+        return (OnAbandoned) get(Option.ON_ABANDONED);
+    }
+
+    /**
+     * {@return how many times a body that threw is retried, in the same execution slot and before anything is rolled
+     * back} Default 0.
+     */
+    public int retries() {
+        return (int) get(Option.RETRIES);
+    }
+
+    /** {@return the delay before the first retry, which is doubled for each further retry} Default 100 ms. */
+    public Duration retryBackoff() {
+        return (Duration) get(Option.RETRY_BACKOFF);
+    }
+
+    /** {@return how long one rollback may take, including all its attempts} Default 30 s. */
+    public Duration rollbackTimeout() {
+        return (Duration) get(Option.ROLLBACK_TIMEOUT);
+    }
+
+    /** {@return the total number of attempts for a rollback that throws} Default 3. */
+    public int rollbackAttempts() {
+        return (int) get(Option.ROLLBACK_ATTEMPTS);
+    }
+
+    /** {@return what happens if an unfinished operation has the same id} Default {@link WhenDuplicate#REJECT}. */
+    public WhenDuplicate whenDuplicate() {
+        return (WhenDuplicate) get(Option.WHEN_DUPLICATE);
+    }
+
     public OperationOptions withPriority(Priority value) {
-        return copyWith(draft -> draft.priority = value);
+        return new OperationOptions(values.with(Option.PRIORITY, value));
     }
 
-    /** {@return a copy with the given {@link #timeout()}} */
     public OperationOptions withTimeout(@Nullable Duration value) {
-        return copyWith(draft -> draft.timeout = value);
+        return new OperationOptions(values.with(Option.TIMEOUT, value));
     }
 
-    /** {@return a copy with the given {@link #queueTimeout()}} */
     public OperationOptions withQueueTimeout(@Nullable Duration value) {
-        return copyWith(draft -> draft.queueTimeout = value);
+        return new OperationOptions(values.with(Option.QUEUE_TIMEOUT, value));
     }
 
-    /** {@return a copy with the given {@link #deadline()}} */
     public OperationOptions withDeadline(@Nullable Duration value) {
-        return copyWith(draft -> draft.deadline = value);
+        return new OperationOptions(values.with(Option.DEADLINE, value));
     }
 
-    /** {@return a copy with the given {@link #interrupt()} setting} */
     public OperationOptions withInterrupt(boolean value) {
-        return copyWith(draft -> draft.interrupt = value);
+        return new OperationOptions(values.with(Option.INTERRUPT, value));
     }
 
-    /** {@return a copy with the given {@link #cancelGrace()}} */
     public OperationOptions withCancelGrace(Duration value) {
-        return copyWith(draft -> draft.cancelGrace = value);
+        return new OperationOptions(values.with(Option.CANCEL_GRACE, value));
     }
 
-    /** {@return a copy with the given {@link #onAbandoned()} policy} */
     public OperationOptions withOnAbandoned(OnAbandoned value) {
-        return copyWith(draft -> draft.onAbandoned = value);
+        return new OperationOptions(values.with(Option.ON_ABANDONED, value));
     }
 
     /** {@return a copy with the given {@link #retries()} (0 for none) and {@link #retryBackoff()}} */
     public OperationOptions withRetries(int value, Duration backoff) {
-        return copyWith(draft -> {
-            draft.retries = value;
-            draft.retryBackoff = backoff;
-        });
+        return new OperationOptions(values.with(Option.RETRIES, value).with(Option.RETRY_BACKOFF, backoff));
     }
 
-    /** {@return a copy with the given {@link #rollbackTimeout()}} */
     public OperationOptions withRollbackTimeout(Duration value) {
-        return copyWith(draft -> draft.rollbackTimeout = value);
+        return new OperationOptions(values.with(Option.ROLLBACK_TIMEOUT, value));
     }
 
-    /** {@return a copy with the given {@link #rollbackAttempts()}} */
     public OperationOptions withRollbackAttempts(int value) {
-        return copyWith(draft -> draft.rollbackAttempts = value);
+        return new OperationOptions(values.with(Option.ROLLBACK_ATTEMPTS, value));
     }
 
-    /** {@return a copy with the given {@link #whenDuplicate()} policy} */
     public OperationOptions withWhenDuplicate(WhenDuplicate value) {
-        return copyWith(draft -> draft.whenDuplicate = value);
+        return new OperationOptions(values.with(Option.WHEN_DUPLICATE, value));
     }
 
-    /** Whether these options stem from the fixed defaults, and have kept a timeout that is configured otherwise. */
-    // Compares by identity, because an equal duration was chosen on purpose
-    boolean ignores(OperationOptions configured) {
-        return cancelGrace == DEFAULTS.cancelGrace
-                && configured.cancelGrace != cancelGrace
-                && ((queueTimeout == null && configured.queueTimeout != null)
-                        || (timeout == DEFAULTS.timeout && !Objects.equals(timeout, configured.timeout)));
+    /**
+     * {@return the options that were set here, and the values of {@code fallback} for all others}
+     *
+     * @hidden
+     */
+    @Internal
+    public OperationOptions orElse(OperationOptions fallback) {
+        return values.isComplete() ? this : new OperationOptions(values.orElse(fallback.values));
     }
 
-    private OperationOptions copyWith(Consumer<Draft> change) {
-        Draft draft = new Draft();
-        change.accept(draft);
-        return draft.build();
+    /**
+     * {@return these values as configured ones, which no other configuration replaces}
+     *
+     * @hidden
+     */
+    @Internal
+    public OperationOptions asConfigured() {
+        return new OperationOptions(values.asConfigured());
     }
 
     /** Returns the delay after the given number of failed attempts. */
     long backoffNanos(int attempts) {
-        return ExponentialBackoff.delay(retryBackoff, Math.min(attempts - 1, MAX_DOUBLINGS), LONGEST)
+        return ExponentialBackoff.delay(retryBackoff(), Math.min(attempts - 1, MAX_DOUBLINGS), LONGEST)
                 .toNanos();
     }
 
@@ -168,36 +254,22 @@ public record OperationOptions(
         }
     }
 
-    /** A mutable copy of these options. */
-    private final class Draft {
+    private Object get(Option option) {
+        return Objects.requireNonNull(values.get(option), option.name());
+    }
 
-        private Priority priority = OperationOptions.this.priority;
-        private @Nullable Duration timeout = OperationOptions.this.timeout;
-        private @Nullable Duration queueTimeout = OperationOptions.this.queueTimeout;
-        private @Nullable Duration deadline = OperationOptions.this.deadline;
-        private boolean interrupt = OperationOptions.this.interrupt;
-        private Duration cancelGrace = OperationOptions.this.cancelGrace;
-        private OnAbandoned onAbandoned = OperationOptions.this.onAbandoned;
-        private int retries = OperationOptions.this.retries;
-        private Duration retryBackoff = OperationOptions.this.retryBackoff;
-        private Duration rollbackTimeout = OperationOptions.this.rollbackTimeout;
-        private int rollbackAttempts = OperationOptions.this.rollbackAttempts;
-        private WhenDuplicate whenDuplicate = OperationOptions.this.whenDuplicate;
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof OperationOptions that && values.equals(that.values);
+    }
 
-        OperationOptions build() {
-            return new OperationOptions(
-                    priority,
-                    timeout,
-                    queueTimeout,
-                    deadline,
-                    interrupt,
-                    cancelGrace,
-                    onAbandoned,
-                    retries,
-                    retryBackoff,
-                    rollbackTimeout,
-                    rollbackAttempts,
-                    whenDuplicate);
-        }
+    @Override
+    public int hashCode() {
+        return values.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "OperationOptions" + values;
     }
 }

@@ -2,13 +2,13 @@ package io.coordination.operation;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockSet;
+import io.coordination.lock.LockSets;
 import io.coordination.operation.Admission.Refused;
 import io.coordination.operation.OperationRejectedException.Reason;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.internal.WorksForOperation;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
-import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.work.internal.CallerContext;
 import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
@@ -37,12 +37,15 @@ record OperationSubmitter(
         @Nullable DistributedLockManager locks,
         Duration offerTimeout,
         AtomicLong idSequence,
-        StoredDependencies storedDependencies,
-        WarningLimit warnings) {
+        StoredDependencies storedDependencies) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    <T extends @Nullable Object> OperationCall<T> create(Operation<T> operation, boolean boundToThread) {
+    <T extends @Nullable Object> OperationCall<T> create(Operation<T> requested, boolean boundToThread) {
+        LockSet requestedLocks = requested.lock();
+        Operation<T> operation = requestedLocks == null || locks == null
+                ? requested
+                : requested.withLocks(LockSets.configure(locks, requestedLocks));
         OperationOptions options = operation.options(defaultOptions);
         String explicitId = operation.id();
         String id = explicitId == null ? operation.name() + "#" + idSequence.incrementAndGet() : explicitId;
@@ -50,11 +53,6 @@ record OperationSubmitter(
         // A recovery and a repeated rollback restore the context of the original call
         boolean isForEarlierCall =
                 operation.body instanceof WorksForOperation || operation.body instanceof RollbackRetry;
-        if (!isForEarlierCall && options.ignores(defaultOptions) && warnings.once(operation.name())) {
-            log.warn(
-                    "The operation {} starts from OperationOptions.defaults(), and so ignores its configured timeouts. Start from AtomicOperationExecutor.optionsFor, or change the options that withOptions passes in. This is logged once.",
-                    operation.name());
-        }
         CallerContext caller = isForEarlierCall ? CallerContext.NONE : workContext.saveCaller();
         OperationCall<T> call = new OperationCall<>(
                 owner,

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DefaultOperationExecutorTests {
 
-    private final AtomicOperationExecutor executor = AtomicOperationExecutor.create();
+    private final AtomicOperationExecutor executor =
+            new OperationExecutorBuilder().concurrency(1).build();
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
     @AfterEach
@@ -98,6 +99,7 @@ class DefaultOperationExecutorTests {
         // The clock does not advance until the body has started
         AtomicLong micros = new AtomicLong();
         try (AtomicOperationExecutor timedExecutor = new OperationExecutorBuilder()
+                .concurrency(1)
                 .timeSource(() -> new Moment(1_000 * micros.get(), micros.get()))
                 .build()) {
             CountDownLatch started = new CountDownLatch(1);

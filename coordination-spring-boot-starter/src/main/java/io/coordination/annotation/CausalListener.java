@@ -58,16 +58,16 @@ public @interface CausalListener {
     String name() default "";
 
     /**
-     * {@return the maximum number of independent messages that are handled concurrently; 1 for sequential handling} On a
+     * {@return the maximum number of independent messages that are handled concurrently; 1 unless it is set} On a
      * durable topic, it applies only with {@link #oncePerApplication()}.
      */
-    int concurrency() default 1;
+    int concurrency() default -1;
 
     /**
-     * {@return the maximum number of delivery attempts before a message becomes a dead letter} Unless it is written
-     * out, the default that is declared here is ignored, and {@code coordination.messages.attempts} applies.
+     * {@return the maximum number of delivery attempts before a message becomes a dead letter} Unless it is set,
+     * {@code coordination.messages.attempts} applies.
      */
-    int attempts() default 5;
+    int attempts() default -1;
 
     /**
      * {@return how long a single call may run before it is interrupted} The call counts as failed if it then throws.

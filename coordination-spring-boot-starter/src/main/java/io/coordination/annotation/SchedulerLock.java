@@ -20,11 +20,11 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Each call acquires the lock, as {@link WithLock} does. A tick waits while the lock is busy, whereas a direct call
  * is skipped. The lease is renewed while the method runs, so its duration does not have to cover the execution time.
  *
- * <p>With {@code coordination.defaults=v2}, <b>the latest missed tick runs late</b>, so a night job may run at noon
- * after an outage. {@code catchUp = 0} prevents that.
+ * <p><b>The latest missed tick runs late</b>, so a night job may run at noon after an outage. {@code catchUp = 0}
+ * prevents that.
  *
- * <p>The lease ends after {@link #maximumHold()}, which defaults to 365 days with {@code coordination.defaults=v2} and
- * to 10 minutes otherwise. The method then keeps running, but its transactions no longer commit.
+ * <p>The lease ends after {@link #maximumHold()}, which defaults to 365 days. The method then keeps running, but its
+ * transactions no longer commit.
  *
  * <p>Runs do not overlap, with three exceptions: the running instance pauses for longer than the lease; it cannot reach
  * the store for that long, while other instances can; or the run exceeds a configured maximum hold.
@@ -56,10 +56,9 @@ public @interface SchedulerLock {
 
     /**
      * {@return how many missed ticks are caught up, with one run each; at most 1,000} The most recent ticks are used,
-     * so 1 means a single run after any outage. Any value, including 0, overrides
-     * {@code coordination.jobs.run-missed-tick}.
+     * so 1 means a single run after any outage. Unless it is set, {@code coordination.jobs.run-missed-tick} applies.
      */
-    int catchUp() default 0;
+    int catchUp() default -1;
 
     /** {@return an alias for {@link WithLock#minimumHold()}} */
     @AliasFor(annotation = WithLock.class)

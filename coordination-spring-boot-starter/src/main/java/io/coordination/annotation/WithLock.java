@@ -152,8 +152,7 @@ public @interface WithLock {
     /**
      * {@return whether the database transactions under the lock are fenced; a single value, or empty for the default} A
      * fenced transaction loses no update, even if its instance pauses until another one has the lock. This applies to
-     * read-write JDBC and JPA transactions that begin under the lock, or in which it is acquired. The default is true
-     * with {@code coordination.defaults=v2}.
+     * read-write JDBC and JPA transactions that begin under the lock, or in which it is acquired. The default is true.
      */
     boolean[] fenced() default {};
 

@@ -7,7 +7,6 @@ import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.message.DurableTables;
-import io.coordination.jdbc.internal.message.HeadersColumn;
 import io.coordination.jdbc.internal.message.JdbcCursors;
 import io.coordination.jdbc.internal.message.JdbcDeadLetters;
 import io.coordination.jdbc.internal.message.JdbcDeliveries;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,17 +98,6 @@ public final class JdbcDurableStore implements AutoCloseable {
             outbox.prepare();
         }
         return problem;
-    }
-
-    /**
-     * {@return the reason why headers cannot be stored, with a remedy, or empty if they can} Throws an exception if the
-     * database does not respond.
-     */
-    public Optional<String> findHeadersProblem() {
-        return Stream.of(outbox.headers, tables.headers)
-                .filter(column -> !column.existsNow())
-                .map(HeadersColumn::describeMissing)
-                .findFirst();
     }
 
     /**

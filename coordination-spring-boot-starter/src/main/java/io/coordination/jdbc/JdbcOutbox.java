@@ -180,8 +180,7 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public List<Row> first(ProcessId owner, int limit) {
-        String sql = "select id, sender, message_number, topic, payload, "
-                + writer.translateErrors(writer.headers::select) + " from "
+        String sql = "select id, sender, message_number, topic, payload, headers from "
                 + table.name()
                 + " where owner = ? and application = ?"
                 + " order by case when sender is null then 1 else 0 end, sender, message_number, written_at";

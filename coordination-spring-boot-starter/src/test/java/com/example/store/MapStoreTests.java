@@ -71,6 +71,13 @@ class MapStoreTests {
     }
 
     @Test
+    void applicationWithoutANameIsRefused() {
+        assertThatThrownBy(() -> start(store.connect(), "--spring.application.name="))
+                .rootCause()
+                .hasMessageContaining("spring.application.name must be set");
+    }
+
+    @Test
     void storeWithOnlyLeasesIsRefusedForLinksAndJobs() {
         StoreProvider onlyLeases = new StoreProvider() {
             @Override

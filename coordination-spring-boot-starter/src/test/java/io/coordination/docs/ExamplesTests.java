@@ -10,7 +10,6 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.spring.autoconfigure.CoordinationProperties;
 import io.coordination.spring.autoconfigure.EnableStarter;
-import io.coordination.spring.internal.properties.DefaultsTable;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -116,7 +115,6 @@ class ExamplesTests {
                             () -> new SimpMessagingTemplate(new ExecutorSubscribableChannel()))
                     .withUserConfiguration(type, Application.class)
                     .withPropertyValues(
-                            "coordination.defaults=v2",
                             "coordination.peers.enabled=false",
                             "coordination.election.groups.expiry.priority=0",
                             "coordination.messages.topics.sales.publish=durable",
@@ -180,8 +178,7 @@ class ExamplesTests {
         var yaml = new ByteArrayResource(example.text().getBytes(StandardCharsets.UTF_8));
         var sources = new YamlPropertySourceLoader()
                 .load(example.location(0), yaml).stream()
-                        .map(source -> ConfigurationPropertySource.from(source)
-                                .filter(name -> !name.equals(DefaultsTable.PROPERTY)))
+                        .map(ConfigurationPropertySource::from)
                         .toList();
         var failOnUnknown = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 

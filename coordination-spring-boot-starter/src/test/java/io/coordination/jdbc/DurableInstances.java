@@ -12,6 +12,7 @@ import io.coordination.causal.Publishing;
 import io.coordination.causal.ReceivedMessage;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.durable.DurableContext;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.DurableTopics;
@@ -26,6 +27,7 @@ import io.coordination.spring.message.PlainPayloadCodec;
 import io.coordination.support.server.MySql;
 import io.coordination.time.Scheduler;
 import io.coordination.time.Scheduler.Scheduled;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +114,9 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 time,
                 fastScheduler(),
                 Duration.ofSeconds(30),
-                Duration.ofDays(7));
+                Duration.ofDays(7),
+                Duration.ofMinutes(15),
+                new Messaging(WorkContext.NONE, false));
         DurableTopics topics = new DurableTopics(Set.of(TOPIC), outbox, context, null);
         KeptDeadLetters keptDeadLetters = new KeptDeadLetters(10);
         CrossInstanceSynchronizer messages = topics.around(

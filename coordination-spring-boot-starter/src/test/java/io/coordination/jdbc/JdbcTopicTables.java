@@ -6,7 +6,6 @@ import io.coordination.causal.Outbox;
 import io.coordination.durable.DurableStore;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.Connections;
-import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -16,8 +15,6 @@ import io.coordination.jdbc.internal.message.JdbcDeadLetters;
 import io.coordination.jdbc.internal.message.JdbcDeliveries;
 import io.coordination.jdbc.internal.message.JdbcListenerTypes;
 import io.coordination.jdbc.internal.message.JdbcTopicLog;
-import io.coordination.jdbc.internal.schema.TableChange;
-import io.coordination.jdbc.internal.schema.TableFormat;
 import io.coordination.support.contract.DurableStoreUnderTest;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -60,15 +57,6 @@ final class JdbcTopicTables implements DurableStoreUnderTest {
         Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
                 .forEach(script -> RealDatabase.runScript(
                         database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, TABLE.name())));
-        JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
-        for (TableChange change : TableChange.ALL) {
-            String table = change.table().replace(OutboxTable.DEFAULT_NAME, TABLE.name());
-            if (table.startsWith(TABLE.name())
-                    && !Database.of(database.dataSource(), Duration.ofMinutes(1), Database.Explainer.NONE)
-                            .call(session -> TableFormat.hasColumn(session, table, "headers"))) {
-                jdbc.execute(change.statement(table));
-            }
-        }
         return ownConnectionsLike(database.dataSourceFromUrl());
     }
 

@@ -1,6 +1,7 @@
 package io.coordination.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.jdbc.internal.schema.TableChange;
 import io.coordination.support.server.MariaDb;
 import io.coordination.support.server.MySql;
 import io.coordination.support.server.Postgres;
@@ -102,13 +103,14 @@ public enum RealDatabase {
     }
 
     /**
-     * Runs an SQL script from the class path.
+     * Runs an SQL script from the class path, with the columns that later releases have added.
      *
      * @param transformer modifies the script before it runs
      */
     public static void runScript(DataSource dataSource, String script, UnaryOperator<String> transformer) {
         try {
-            String sql = transformer.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
+            String sql = transformer.apply(TableChange.addAll(
+                    TableChange.ALL, new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8)));
             ResourceDatabasePopulator populator =
                     new ResourceDatabasePopulator(new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8)));
             // Preserve block comments, which MariaDB interprets

@@ -120,7 +120,7 @@ class RowsReadTests {
                         database.fill(
                                 tables.log,
                                 TEN_THOUSANDS,
-                                "id, " + ids.get("HEAD") + ", 1000000 + n, n, 'web/1', n, null, null, ''");
+                                "id, " + ids.get("HEAD") + ", 1000000 + n, n, 'web/1', n, null, null, '', null");
                         database.fill(tables.delivery, TEN_THOUSANDS, ids.get("ONCE") + ", 1000000 + n, md5('1')");
                         // Keys that wait for their retry, the first of which has all the deliveries
                         database.fill(
@@ -134,7 +134,7 @@ class RowsReadTests {
                         database.fill(
                                 tables.deadLetter,
                                 TEN_THOUSANDS,
-                                "id, '" + tables.scope + "', n, 'sales', 'mails', '', 'web/1', n, 1, '', ''");
+                                "id, '" + tables.scope + "', n, 'sales', 'mails', '', 'web/1', n, 1, '', '', null");
                     },
                     topic);
         }
@@ -171,7 +171,7 @@ class RowsReadTests {
                 Connection late = database.beginBackup()) {
             new JdbcTemplate(new SingleConnectionDataSource(late, true))
                     .update(
-                            "insert into coordination_outbox_log select 'late', id, 0, 1, 'web/1', 1, null, null, '' from coordination_outbox_cursor where kind = 'HEAD'");
+                            "insert into coordination_outbox_log select 'late', id, 0, 1, 'web/1', 1, null, null, '', null from coordination_outbox_cursor where kind = 'HEAD'");
             topic.deliver(300);
 
             late.commit();
@@ -185,9 +185,6 @@ class RowsReadTests {
     void timersBesideDueAndPendingOnes(RealDatabase kind) throws Exception {
         try (MeasuredDatabase database = new MeasuredDatabase(
                 kind, OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT, "io/coordination/jdbc/timer.sql")) {
-            Stream.of("", "_log", "_dead_letter")
-                    .forEach(suffix -> new JdbcTemplate(database.pool)
-                            .execute("alter table " + OUTBOX.name() + suffix + " add headers text"));
             Topic topic = new Topic(database);
             TimerStore timers = topic.tables.timers(() -> {});
             TimerName name = new TimerName(TOPIC, "1");

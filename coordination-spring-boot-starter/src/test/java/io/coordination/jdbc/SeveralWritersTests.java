@@ -113,8 +113,7 @@ class SeveralWritersTests {
                 galera.replace("/coordination?", "/without_tables?"),
                 List.of(Orders.class),
                 "coordination.store=local",
-                "coordination.jdbc.initialize-schema=never",
-                "coordination.jdbc.require-tables=false");
+                "coordination.jdbc.initialize-schema=never");
 
         assertThat(healthProblems(application)).singleElement().asString().startsWith("The fallback of fenced locks");
     }

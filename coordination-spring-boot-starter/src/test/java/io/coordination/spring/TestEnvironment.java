@@ -4,10 +4,8 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.StandardEnvironment;
 
-/** Lets a test override the system property {@code coordination.defaults}, which the POM sets to v2. */
+/** Lets a test override the properties of its application. */
 public final class TestEnvironment {
-
-    public static final String V1 = "coordination.defaults=v1";
 
     private TestEnvironment() {}
 

@@ -14,7 +14,6 @@ management:
     lockrelease.access: unrestricted
     stuckoperations.access: unrestricted
 coordination:
-  defaults: v2
   store: jdbc
   jdbc.initialize-schema: always
   peers.address: 127.0.0.1

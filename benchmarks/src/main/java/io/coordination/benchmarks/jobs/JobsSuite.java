@@ -165,7 +165,7 @@ public final class JobsSuite {
                 instances
                         + " Spring Boot applications run in one JVM. Each has all jobs, and Spring's scheduler has the"
                         + " stated number of threads. The default is one thread. ShedLock's jobs run on those threads."
-                        + " With the defaults v2, the starter gives each run a thread of its own.",
+                        + " The starter gives each run a thread of its own.",
                 "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key ="
                         + " \"target.name\")`. All have the same cron expression, with a tick every "
                         + PERIOD.toSeconds()

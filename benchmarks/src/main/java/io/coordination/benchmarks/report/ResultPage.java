@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
-import org.springframework.core.env.StandardEnvironment;
 
 /** A Markdown page of results that starts with a description of the machine. */
 public final class ResultPage {
@@ -21,16 +19,7 @@ public final class ResultPage {
                 .append(" Measured on ")
                 .append(LocalDate.now(ZoneOffset.UTC))
                 .append(" with `ROUNDS=" + System.getProperty("rounds") + " MILLIS=" + System.getProperty("millis")
-                        + "`.")
-                .append(" Applications with the starter, if any, have the defaults " + configuredDefaults()
-                        + ", unless a row names others.\n");
-    }
-
-    /** Reads the property from the same sources as the applications do. */
-    private static String configuredDefaults() {
-        StandardEnvironment environment = new StandardEnvironment();
-        ConfigDataEnvironmentPostProcessor.applyTo(environment);
-        return environment.getProperty("coordination.defaults", "v1");
+                        + "`.\n");
     }
 
     public void addParagraph(String content) {

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 enum Setup {
     BARE("without locks", BareApplication.class, ""),
     SHEDLOCK("ShedLock", ShedLockApplication.class, "shedlock-(core|spring|provider-jdbc-template|sql-support)"),
-    V2("this starter, v2", LockedApplication.class, Setup.STARTER);
+    STARTER("this starter", LockedApplication.class, Setup.STARTER_JARS);
 
-    private static final String STARTER = "coordination-(core|spring-boot-starter)|spring-messaging|tls-channel";
+    private static final String STARTER_JARS = "coordination-(core|spring-boot-starter)|spring-messaging|tls-channel";
 
     /** The jars of spring-boot-starter-jdbc and the driver. */
     private static final String COMMON = "spring-boot(-(autoconfigure|jdbc|sql|transaction|persistence))?"

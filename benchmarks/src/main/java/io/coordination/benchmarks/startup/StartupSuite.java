@@ -71,9 +71,9 @@ public final class StartupSuite {
                         .toList());
         new RatioTable()
                 .add(
-                        "processor time with v2, against ShedLock",
+                        "processor time against ShedLock",
                         Spread.ofPairs(
-                                values(Setup.V2, StartupResult::cpuMillis),
+                                values(Setup.STARTER, StartupResult::cpuMillis),
                                 values(Setup.SHEDLOCK, StartupResult::cpuMillis),
                                 (starter, shedLock) -> starter / shedLock))
                 .addTo(page);

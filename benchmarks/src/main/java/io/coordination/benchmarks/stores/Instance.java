@@ -28,6 +28,7 @@ public final class Instance {
                 .web(WebApplicationType.NONE)
                 .registerShutdownHook(false)
                 .properties(
+                        "spring.application.name=shop",
                         "spring.main.banner-mode=off",
                         "logging.level.root=error",
                         // An application that still holds leases would take 30 s to close

@@ -57,7 +57,7 @@ public final class TransactionsSuite {
         LogSilencer.silence();
         page.addList(List.of(
                 "Each call reads and updates one row in a transaction. The run fails if an update is lost, or a call of the starter fails.",
-                "Each instance has the README's setup, with the defaults v2 and a pool of 10 connections. Only the starter's lock is a fenced lease. With `fenced = false`, it promises what Redisson does.",
+                "Each instance has the README's setup, with a pool of 10 connections. Only the starter's lock is a fenced lease. With `fenced = false`, it promises what Redisson does.",
                 "A relay delays each response of a database or Redis by " + Servers.DEFAULT_DELAY.toMillis()
                         + " ms. The databases flush each commit. Redis keeps nothing on disk.",
                 "Instances, relay and servers share the machine, so " + MANY_THREADS

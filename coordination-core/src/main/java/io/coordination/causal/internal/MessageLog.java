@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
  */
 public interface MessageLog {
 
-    /** Whether the log exists. May block, and throws an exception if the database cannot tell. */
-    boolean exists();
+    /** Throws an exception unless the log exists. May block. */
+    void requireTables();
 
     /** Whether this process and the given ones read the topic only from the log. Does not block. */
     boolean isSufficient(String topic, List<ProcessId> receivers);

@@ -1,7 +1,8 @@
 package io.coordination.causal.internal;
 
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.work.internal.Headers;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -12,10 +13,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
 
 /**
- * The parts that the broadcast and the log of durable topics share: the rules for types, the context, and the types
- * that the subscribers of this instance declare. Thread-safe.
+ * The parts that the broadcast and the log of durable topics share: the context, and the types that the subscribers of
+ * this instance declare. Thread-safe.
  */
 public final class Messaging {
 
@@ -25,23 +27,35 @@ public final class Messaging {
     /** This header is present if a subscriber on the publishing instance declares the type of the payload. */
     public static final String DECLARED_HEADER = Headers.OWN_PREFIX + "declared";
 
-    private final TypePolicy policy;
+    /**
+     * This header says that the message is only for the listeners that declare its type. Messages of release 0.7 and
+     * older lack it.
+     */
+    public static final String STRICT_HEADER = Headers.OWN_PREFIX + "strict";
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.types");
+
+    private final WarningLimit warnings = new WarningLimit();
+    private final boolean hadStrictTypes;
     private final WorkContext context;
     private final Map<String, List<DeclaredType>> typesByTopic = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> namesByTopic = new ConcurrentHashMap<>();
 
-    public Messaging(TypePolicy policy, WorkContext context) {
-        this.policy = policy;
+    /** @param hadStrictTypes whether it is known that listeners of earlier releases got only the types that they declared */
+    public Messaging(WorkContext context, boolean hadStrictTypes) {
+        this.hadStrictTypes = hadStrictTypes;
         this.context = context;
     }
 
-    /** Returns parts that only warn about types, and carry no context. */
-    public static Messaging lenient() {
-        return new Messaging(new TypePolicy(false), WorkContext.NONE);
+    public boolean hadStrictTypes() {
+        return hadStrictTypes;
     }
 
-    public TypePolicy policy() {
-        return policy;
+    /** Logs a warning about types, unless the same text was logged before. */
+    public void warnOnce(String warning) {
+        if (warnings.once(warning)) {
+            log.warn("{}", warning);
+        }
     }
 
     public WorkContext context() {

@@ -5,7 +5,6 @@ import io.coordination.causal.Subscriber;
 import io.coordination.channel.Body;
 import io.coordination.work.internal.Headers;
 import io.coordination.work.internal.IncompatibleValueException;
-import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.List;
@@ -20,15 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PayloadReader {
 
-    /** The type names that this listener, and that any listener of the topic, has declared in any version. */
-    public record Registered(Set<String> byListener, Set<String> byAnyListener) {
-        public static final Registered UNKNOWN = new Registered(Set.of(), Set.of());
-    }
+    /**
+     * The type names that this listener, and that any listener of the topic, has declared in any version.
+     *
+     * @param mayHaveReadOthers whether the listener may have read other types as its own, as release 0.7 allowed
+     */
+    public record Registered(Set<String> byListener, Set<String> byAnyListener, boolean mayHaveReadOthers) {}
 
     private final Subscriber<?> subscriber;
     private final PayloadCodec codec;
     private final Messaging messaging;
-    private final TypePolicy policy;
     private final DeclaredType declaredType;
     private final List<String> declaredNames;
     private final List<String> supertypeNames;
@@ -46,7 +46,6 @@ public final class PayloadReader {
         this.subscriber = subscriber;
         this.codec = codec;
         this.messaging = messaging;
-        this.policy = messaging.policy();
         this.declaredType = new DeclaredType(subscriber.type());
         this.declaredNames = TypeNames.declaredBy(subscriber.type());
         this.supertypeNames = TypeNames.withSupertypes(subscriber.type());
@@ -77,10 +76,12 @@ public final class PayloadReader {
             return payload;
         }
         if (hasOtherName(headers)) {
-            return readOtherName(payload, headers, registered);
+            skipOtherName(payload, headers, registered);
+            return null;
         }
         DeclaredType.Mismatch mismatch = declaredType.findMismatch(headers);
-        if (mismatch != null && skips(mismatch, headers, registered)) {
+        if (mismatch != null) {
+            skipMismatch(mismatch, payload, headers, registered);
             return null;
         }
         boolean isNamed = !headers.getOrDefault(TypeNames.HEADER, "").isEmpty();
@@ -94,48 +95,66 @@ public final class PayloadReader {
         PayloadChecks.Reading reading = isSameKind ? check(payload, headers) : checkWithoutWaiting(payload, headers);
         String change = reading.change();
         if (change != null) {
-            policy.report(subject(), change);
+            throw new IllegalArgumentException(change);
         }
         return reading.value();
     }
 
-    /** Decides about a namesake, or a generic type with other contents. */
-    private boolean skips(DeclaredType.Mismatch mismatch, Headers headers, Registered registered) {
-        String problem = subject() + " declares " + subscriber.type().getTypeName() + ", but a message has "
-                + mismatch.found() + " in the place of " + mismatch.declared().getSimpleName() + ". ";
-        if (!policy.isStrict()) {
-            policy.warnOnce(problem
-                    + "It may read that as its own type. Set coordination.strict-types=true to skip such messages.");
-        } else if (!mismatch.isNamesake()) {
-            List<String> names = mismatch.found().stream()
-                    .map(entry -> DeclaredType.ARGUMENT + ClassesHeader.nameOf(entry))
-                    .toList();
+    /** Skips a namesake, or a generic type with other contents. */
+    private void skipMismatch(DeclaredType.Mismatch mismatch, Body payload, Headers headers, Registered registered) {
+        List<String> found =
+                mismatch.found().stream().map(ClassesHeader::nameOf).toList();
+        boolean isSelectedHere =
+                !messaging.typesSelectedBy(subscriber.topic(), headers).isEmpty();
+        if (mayBeMeantForListener(headers, registered) && !matches(hasOtherTypeOfSameName, payload)) {
+            throw storedForOtherClass(found.getFirst(), mismatch.declared());
+        }
+        if (!mismatch.isNamesake()) {
+            List<String> names =
+                    found.stream().map(DeclaredType.ARGUMENT::concat).toList();
             List<String> supertypes = TypeNames.withSupertypes(mismatch.declared()).stream()
                     .map(DeclaredType.ARGUMENT::concat)
                     .toList();
-            boolean hasListener = hasListener(names, registered)
-                    || !messaging.typesSelectedBy(subscriber.topic(), headers).isEmpty();
-            skipUnlessRenamed(names, wasDeclared(names, supertypes, registered), hasListener);
-        } else if (messaging.typesSelectedBy(subscriber.topic(), headers).isEmpty()) {
-            policy.warnOnce(
-                    problem
-                            + "It skips such messages. If both classes stand for the same message, annotate one with @MessageType.");
+            skipUnlessRenamed(
+                    names,
+                    wasDeclared(names, supertypes, registered),
+                    hasListener(names, registered) || isSelectedHere);
+        } else if (!isSelectedHere) {
+            messaging.warnOnce(
+                    "The listener \"" + subscriber.name() + "\" declares "
+                            + subscriber.type().getTypeName() + ", but a message has "
+                            + mismatch.found() + " in the place of "
+                            + mismatch.declared().getSimpleName()
+                            + ". It skips such messages. If both classes stand for the same message, annotate one with @MessageType.");
         }
-        return policy.isStrict();
     }
 
-    private @Nullable Object readOtherName(Body payload, Headers headers, Registered registered) throws Exception {
+    private void skipOtherName(Body payload, Headers headers, Registered registered) throws Exception {
         List<String> names = TypeNames.in(headers);
         boolean wasDeclared = wasDeclared(names, supertypeNames, registered);
         boolean hasListener = headers.containsKey(Messaging.DECLARED_HEADER) || hasListener(names, registered);
-        if (policy.isStrict()) {
-            skipUnlessRenamed(names, wasDeclared, hasListener);
-            return null;
+        if (!wasDeclared
+                && mayBeMeantForListener(headers, registered)
+                && !hasFieldsOfOtherType(payload)
+                && !(hasListener && check(payload, headers).hasOtherFields())) {
+            throw storedForOtherClass(names.getFirst(), subscriber.type());
         }
-        if (wasDeclared) {
-            return requireUnchanged(check(payload, headers));
-        }
-        return hasFieldsOfOtherType(payload) ? null : readAsOtherClass(payload, headers, hasListener);
+        skipUnlessRenamed(names, wasDeclared, hasListener);
+    }
+
+    /** Release 0.7 and older could store a message for a listener that declares another class. It must not be lost. */
+    private static boolean mayBeMeantForListener(Headers headers, Registered registered) {
+        return registered.mayHaveReadOthers() && !headers.containsKey(Messaging.STRICT_HEADER);
+    }
+
+    private static IncompatibleValueException storedForOtherClass(String name, Type declared) {
+        return new IncompatibleValueException(
+                "An earlier release has stored a message of the type " + name
+                        + ", which this listener may have read as "
+                        + declared.getTypeName()
+                        + ". If it must handle the message, annotate that class with @MessageType(formerNames = \""
+                        + name + "\"). Otherwise discard the message when it has become a dead letter.",
+                null);
     }
 
     /** A listener that has declared a supertype before now wants only some of its subtypes. */
@@ -161,24 +180,9 @@ public final class PayloadReader {
                     null);
         }
         if (!hasListener) {
-            policy.warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type " + name
+            messaging.warnOnce("No known listener of the topic \"" + subscriber.topic() + "\" declares the type " + name
                     + ", so its messages are skipped. " + advice);
         }
-    }
-
-    /** Released programs may read a payload as another class on purpose. */
-    private @Nullable Object readAsOtherClass(Body payload, Headers headers, boolean hasListener) throws Exception {
-        PayloadChecks.Reading reading = hasListener ? checkWithoutWaiting(payload, headers) : check(payload, headers);
-        if (hasListener && reading.hasOtherFields()) {
-            return null;
-        }
-        String name = TypeNames.in(headers).get(0);
-        policy.warnOnce(subject() + " declares the type " + declaredNames.get(0)
-                + ", but also gets the messages of the type " + name
-                + ". If that is intended, annotate its class with"
-                + " @MessageType(formerNames = \"" + name + "\"). Otherwise set coordination.strict-types=true."
-                + (reading.change() == null ? "" : " " + reading.change()));
-        return reading.value();
     }
 
     /** Reads as much of a payload as possible, which may be enough to find its key. */
@@ -237,9 +241,5 @@ public final class PayloadReader {
             // Reading the payload fails too, with a better message
             return false;
         }
-    }
-
-    private String subject() {
-        return "The listener \"" + subscriber.name() + "\"";
     }
 }

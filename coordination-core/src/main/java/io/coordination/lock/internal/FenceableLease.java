@@ -13,9 +13,6 @@ public interface FenceableLease extends Lease {
 
     boolean isFenced();
 
-    /** Whether its options are unfenced, although the configured options of its lock are fenced, and the manager has not warned of that. */
-    boolean ignoresConfiguredFencing();
-
     /** Returns a view with its own setting. Closing the view releases nothing. */
     Lease withFenced(boolean fenced);
 

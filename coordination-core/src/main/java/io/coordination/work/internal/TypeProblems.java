@@ -1,6 +1,7 @@
 package io.coordination.work.internal;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,14 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record TypeProblems(@Nullable String unreadable, List<String> ignoredFields) {
 
-    /** @throws IllegalArgumentException if types are strict, and a part is unreadable */
-    public void report(String subject, TypePolicy policy) {
+    /**
+     * Passes the fields that would be lost to {@code warning}.
+     *
+     * @throws IllegalArgumentException if a part is unreadable
+     */
+    public void report(String subject, Consumer<String> warning) {
         if (unreadable != null) {
-            policy.report(subject, unreadable);
+            throw new IllegalArgumentException(unreadable);
         }
         if (!ignoredFields.isEmpty()) {
-            policy.warnOnce(subject + ": " + String.join(" ", ignoredFields)
-                    + " With coordination.strict-types, a value in such a field is refused.");
+            warning.accept(subject + ": " + String.join(" ", ignoredFields) + " A value in such a field is refused.");
         }
     }
 }

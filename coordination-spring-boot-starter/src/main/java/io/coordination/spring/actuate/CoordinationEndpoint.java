@@ -34,7 +34,6 @@ public final class CoordinationEndpoint {
     private final CoordinationNode node;
     private final DistributedLockManager locks;
     private final LockHistory history;
-    private final String defaults;
     private final DataFilter filter;
     private final Supplier<ReportSections> sections;
 
@@ -67,7 +66,6 @@ public final class CoordinationEndpoint {
                 node,
                 locks,
                 history,
-                "v1",
                 DataFilter.SHOW,
                 () -> new ReportSections(peers, operations, messages, coordinator, states, durable, journal, jobs));
     }
@@ -82,13 +80,11 @@ public final class CoordinationEndpoint {
             CoordinationNode node,
             DistributedLockManager locks,
             LockHistory history,
-            String defaults,
             DataFilter filter,
             Supplier<ReportSections> sections) {
         this.node = node;
         this.locks = locks;
         this.history = history;
-        this.defaults = defaults;
         this.filter = filter;
         this.sections = sections;
     }
@@ -128,8 +124,7 @@ public final class CoordinationEndpoint {
                 permits(name, maxRows),
                 used.durable() == null ? null : used.durable().report(name, maxRows),
                 used.journal() == null ? null : used.journal().report(name, maxRows),
-                used.jobs() == null ? null : used.jobs().report(name, maxRows),
-                defaults));
+                used.jobs() == null ? null : used.jobs().report(name, maxRows)));
     }
 
     /** Validates the {@code limit} parameter of a request and returns the maximum number of rows. */

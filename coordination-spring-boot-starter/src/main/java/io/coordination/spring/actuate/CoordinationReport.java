@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The response of the endpoint. Its JSON is public API: fields may be added, but are never removed or renamed. A
  * process is written as its node id and incarnation. Tokens, terms and election numbers are strings, because JavaScript
  * numbers lack the precision. The key of a lock without a key is empty. A failure is written as the exception class and
- * message, truncated if necessary. With {@code coordination.on-demand}, the section of a feature is absent until it is used.
+ * message, truncated if necessary. The section of a feature is absent until it is used.
  *
  * @param scope describes which instances share the locks
  * @param totals the counts over all locks, including rows that the limit omits
@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param durable the listeners of durable topics in the whole application; absent if there is no durable topic
  * @param durableOperations absent until a durable operation is registered
  * @param scheduledJobs absent if this instance has no jobs
- * @param defaults the set of defaults that applies: {@code v1} or {@code v2}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinationReport(
@@ -53,48 +52,7 @@ public record CoordinationReport(
         @Nullable List<PermitsRow> permits,
         @Nullable DurableReport durable,
         @Nullable JournalReport durableOperations,
-        @Nullable JobsReport scheduledJobs,
-        String defaults) {
-
-    /** Creates a report for the defaults v1. */
-    public CoordinationReport(
-            String node,
-            String scope,
-            String store,
-            Totals totals,
-            List<HeldRow> held,
-            List<WaitingRow> waiting,
-            List<EndedRow> history,
-            @Nullable PeerReport peers,
-            @Nullable OperationsReport operations,
-            @Nullable MessagesReport messages,
-            @Nullable List<ElectionRow> elections,
-            @Nullable List<StateRow> states,
-            @Nullable List<ConnectionRow> connections,
-            @Nullable List<PermitsRow> permits,
-            @Nullable DurableReport durable,
-            @Nullable JournalReport durableOperations,
-            @Nullable JobsReport scheduledJobs) {
-        this(
-                node,
-                scope,
-                store,
-                totals,
-                held,
-                waiting,
-                history,
-                peers,
-                operations,
-                messages,
-                elections,
-                states,
-                connections,
-                permits,
-                durable,
-                durableOperations,
-                scheduledJobs,
-                "v1");
-    }
+        @Nullable JobsReport scheduledJobs) {
 
     /** Creates a report without permits, durable listeners, durable operations or jobs. */
     public CoordinationReport(

@@ -78,7 +78,7 @@ public record Diagnosis(
 
     private static final Resource PROBE = Resource.named("coordination-health");
     private static final LockOptions PROBE_OPTIONS =
-            LockOptions.defaults().withLease(Duration.ofSeconds(10)).withWaitAtMost(Duration.ZERO);
+            LockOptions.builtIn().withLease(Duration.ofSeconds(10)).withWaitAtMost(Duration.ZERO);
     private static final String STORE_ID_PREFIX = "store ";
     private static final String VOTING_ID_PREFIX = "voting ";
 
@@ -174,7 +174,6 @@ public record Diagnosis(
         return Stream.of(
                         unavailableStore(),
                         votingProblems(),
-                        ignoredStore(),
                         ignoredProperties(),
                         leasesAtRisk(totals.atRisk()),
                         blockedFences(),
@@ -232,13 +231,6 @@ public record Diagnosis(
                         Status.DOWN,
                         peers.describeMissingQuorum(),
                         "Start the missing voters, or repair the network to them."));
-    }
-
-    private Stream<Finding> ignoredStore() {
-        return configuration == null || !configuration.ignoresSharedStore()
-                ? Stream.empty()
-                : Stream.of(Finding.whileUp(
-                        "local locks", ConfigurationAdvice.LOCAL_LOCKS, ConfigurationAdvice.LOCAL_LOCKS_REMEDY));
     }
 
     private Stream<Finding> ignoredProperties() {

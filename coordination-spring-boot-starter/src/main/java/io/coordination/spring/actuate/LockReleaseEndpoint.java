@@ -127,7 +127,7 @@ public final class LockReleaseEndpoint {
     private String describeHolder(Resource resource) {
         try {
             Duration lease = locks.optionsFor(resource).lease();
-            LockOptions probe = LockOptions.defaults().withLease(lease).withWaitAtMost(Duration.ZERO);
+            LockOptions probe = LockOptions.builtIn().withLease(lease).withWaitAtMost(Duration.ZERO);
             locks.acquire(resource, probe).close();
             return "The lock is not held.";
         } catch (LockNotAcquiredException e) {

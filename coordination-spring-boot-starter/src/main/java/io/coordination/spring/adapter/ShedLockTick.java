@@ -24,7 +24,7 @@ record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
         Optional<SimpleLock> lock = Optional.empty();
         Reason reason = Reason.STORE_UNAVAILABLE;
         try {
-            if (call.begin(new HoldLimits(configuration.getLockAtLeastFor(), maximumHold, true)) != null) {
+            if (call.begin(new HoldLimits(configuration.getLockAtLeastFor(), maximumHold)) != null) {
                 lock = acquire.get();
                 reason = Reason.BUSY;
             }

@@ -64,10 +64,6 @@ public final class CachesAutoConfiguration {
             throw caches.invalidNames(
                     "Evictions need links to the other instances, and this instance has none. Remove coordination.peers.enabled=false, or list the instances in coordination.peers.members. If no port may be opened, set coordination.peers.direct=false.");
         }
-        if (channel == null && properties.store() == null) {
-            throw caches.invalidNames(
-                    "Evictions cannot reach other instances, because no store is configured. Set coordination.store=jdbc or redis, or list the instances in coordination.peers.members. If there is only one instance, set coordination.store=local.");
-        }
         CacheLinks links = new CacheLinks(
                 instance.id(),
                 channel,

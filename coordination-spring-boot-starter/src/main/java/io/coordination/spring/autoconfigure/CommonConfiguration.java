@@ -20,10 +20,8 @@ import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
 import io.coordination.spring.internal.operation.AbandonedOperations;
 import io.coordination.spring.internal.operation.OperationRuntime;
-import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.transaction.TransactionManagers;
 import io.coordination.time.TimeSource;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
@@ -69,7 +67,6 @@ final class CommonConfiguration {
     }
 
     @Bean
-    @ConditionalOnSetting(name = "coordination.on-demand")
     static UsedBeans coordinationUsedBeans(ConfigurableListableBeanFactory beans) {
         return UsedBeans.onDemand(beans);
     }
@@ -102,11 +99,6 @@ final class CommonConfiguration {
             ObjectProvider<DurableOperations> durable,
             ObjectProvider<AbandonedOperations> abandoned) {
         return new OperationRuntime(UsedBeans.of(beans), durable, abandoned);
-    }
-
-    @Bean
-    TypePolicy coordinationTypePolicy(CoordinationProperties properties) {
-        return new TypePolicy(properties.strictTypes());
     }
 
     @Bean

@@ -5,7 +5,6 @@ import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockObserver;
-import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockedWorkListener;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
@@ -112,7 +111,7 @@ public final class CoordinationAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
-    @ConditionalOnSetting(name = "coordination.store", havingValue = "auto")
+    @ConditionalOnSetting(name = "coordination.store", havingValue = "auto", matchIfMissing = true)
     MissingStore coordinationMissingStore(CoordinationProperties properties) {
         return new MissingStore(properties);
     }
@@ -233,39 +232,16 @@ public final class CoordinationAutoConfiguration {
     static ConfiguredLocks coordinationConfiguredLocks(CoordinationProperties properties, Environment environment) {
         Map<String, LockSettings> names = new HashMap<>();
         properties.locks().names().forEach((name, lock) -> names.put(name, toLockSettings(lock)));
-        Duration lease = properties.locks().lease();
-        Duration fixed = LockOptions.defaults().lease();
-        // A durable operation shortens only the instance from the fixed defaults
-        boolean isUnset = lease.equals(fixed)
-                && !Binder.get(environment)
-                        .bind("coordination.locks.lease", String.class)
-                        .isBound();
+        Locks locks = properties.locks();
         return new ConfiguredLocks(
-                toLockSettings(properties.locks(), isUnset ? fixed : lease),
+                new LockSettings(locks.options().asConfigured(), locks.whenBusy(), locks.onStoreFailure()),
                 names,
                 EnvironmentVariables.of(environment).names(NamedSection.LOCKS),
                 properties.jobs().maximumHold());
     }
 
-    private static LockSettings toLockSettings(Locks defaults, Duration lease) {
-        return toLockSettings(new NamedLock(
-                lease,
-                defaults.waitAtMost(),
-                defaults.retryInterval(),
-                defaults.maxRetries(),
-                defaults.maximumHold(),
-                defaults.onLost(),
-                defaults.whenBusy(),
-                defaults.onStoreFailure(),
-                defaults.minimumHold(),
-                defaults.renew(),
-                null,
-                // Unset, so that these settings equal a copy that a released constructor has made
-                defaults.fenced() ? Boolean.TRUE : null));
-    }
-
     private static LockSettings toLockSettings(NamedLock lock) {
-        return new LockSettings(
+        return LockSettings.of(
                 lock.lease(),
                 lock.waitAtMost(),
                 lock.retryInterval(),

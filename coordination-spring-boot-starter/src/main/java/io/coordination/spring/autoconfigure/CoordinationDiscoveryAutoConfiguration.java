@@ -17,6 +17,9 @@ import io.coordination.spring.internal.link.Links;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.link.NodeIdClaim;
 import io.coordination.spring.internal.properties.ConditionalOnSetting;
+import io.coordination.spring.internal.store.BeanStoreProvider;
+import io.coordination.spring.internal.store.LocalStoreProvider;
+import io.coordination.spring.internal.store.MissingNameException;
 import io.coordination.stomp.DirectLinks;
 import io.coordination.stomp.StompTransport;
 import io.coordination.store.StoreDiscovery;
@@ -49,6 +52,13 @@ public final class CoordinationDiscoveryAutoConfiguration {
     @Bean
     StoreDiscovery coordinationStoreDiscovery(
             StoreProvider provider, CoordinationProperties properties, Environment environment) {
+        // The starter's own stores have asked for the name already
+        MissingNameException.requireName(
+                "its store " + provider.name(),
+                () -> !(provider instanceof BeanStoreProvider || provider instanceof LocalStoreProvider),
+                properties.peers().cluster(),
+                properties,
+                environment);
         return provider.discovery(ClusterName.of(properties, environment))
                 .orElseThrow(
                         () -> new SetupException(

@@ -18,7 +18,6 @@ import io.coordination.spring.internal.lifecycle.UsedBeans;
 import io.coordination.spring.internal.monitoring.DataFilter;
 import io.coordination.spring.internal.monitoring.ReportSections;
 import io.coordination.spring.internal.monitoring.StoredWorkViews;
-import io.coordination.spring.internal.properties.DefaultsTable;
 import io.coordination.state.StateManagers;
 import io.coordination.time.TimeSource;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -27,7 +26,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -68,12 +66,10 @@ public final class CoordinationEndpointAutoConfiguration {
         UsedBeans used = UsedBeans.of(context);
         StoredWorkViews stored =
                 new StoredWorkViews(used, time, properties.page().hideData());
-        String defaults = DefaultsTable.configuredVersion(Binder.get(context.getEnvironment()));
         return new CoordinationEndpoint(
                 node,
                 locks,
                 history,
-                defaults.isEmpty() ? "v1" : defaults,
                 DataFilter.of(properties.page().hideData()),
                 () -> new ReportSections(
                         used.find(PeerStatus.class, Channel.class),

@@ -23,6 +23,7 @@ import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.autoconfigure.internal.startup.ConditionalOnJson;
 import io.coordination.spring.internal.lifecycle.UsedBeans;
+import io.coordination.spring.internal.link.ClusterName;
 import io.coordination.spring.internal.link.ExpectedUse;
 import io.coordination.spring.internal.link.LinkRuntime;
 import io.coordination.spring.internal.link.Links;
@@ -30,6 +31,7 @@ import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.internal.message.MessageRuntime;
 import io.coordination.spring.internal.message.ReactivePublisher;
 import io.coordination.spring.internal.message.StoredTopics;
+import io.coordination.spring.internal.properties.RemovedProperty;
 import io.coordination.spring.internal.properties.TopicSettings;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
@@ -39,7 +41,6 @@ import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.spring.message.PlainPayloadCodec;
 import io.coordination.spring.message.ReactiveMessages;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.util.List;
 import java.util.Map;
@@ -113,13 +114,17 @@ public final class CoordinationMessagesAutoConfiguration {
         TopicSettings topics = new TopicSettings(properties.messages(), environment);
         if (properties.messages().publish() == Publishing.AFTER_COMMIT) {
             builder.afterCommitByDefault();
-            topics.entriesWithPublish().forEach(entry -> publishing.putIfAbsent(entry, Publishing.NOW));
+            properties.messages().topics().forEach((name, topic) -> {
+                if (topic.publish() == Publishing.NOW) {
+                    publishing.putIfAbsent(name, Publishing.NOW);
+                }
+            });
         }
         builder.publishing(
                 publishing, topics::entryForPublishing, transactions.getIfAvailable(() -> Transactions.NONE));
         DurableTopics durable = durableTopics.getIfAvailable();
-        runtime.findDurableTopics(builder, storedTopics.getIfAvailable(), durable);
         if (durable != null) {
+            runtime.findDurableTopics(builder, storedTopics.getIfAvailable(), durable);
             builder.outbox(durable.outbox(), locks.getObject());
         } else if (publishing.containsValue(Publishing.DURABLE)) {
             builder.outbox(
@@ -143,7 +148,6 @@ public final class CoordinationMessagesAutoConfiguration {
     @Bean
     MessageRuntime coordinationMessageRuntime(
             CoordinationProperties properties,
-            TypePolicy typePolicy,
             WorkContext work,
             LinkRuntime links,
             ConfigurableApplicationContext context) {
@@ -163,7 +167,12 @@ public final class CoordinationMessagesAutoConfiguration {
                 () -> context.getBeanProvider(PlatformTransactionManager.class).getIfUnique() != null,
                 UsedBeans.of(context));
         MessageRuntime runtime = new MessageRuntime(
-                properties, environment, new Messaging(typePolicy, work), links.gate, expectedTopics, parts);
+                properties,
+                environment,
+                new Messaging(work, RemovedProperty.showsStrictTypes(environment)),
+                links.gate,
+                expectedTopics,
+                parts);
         requireAutoConfiguredSynchronizer(runtime.publishing(), context);
         return runtime;
     }
@@ -234,12 +243,16 @@ public final class CoordinationMessagesAutoConfiguration {
     static class Database {
 
         @Bean
-        StoredTopics coordinationStoredTopics(DataSources databases, LocalInstance instance) {
-            return new StoredTopics(
-                    () -> JdbcDurableStore.findTopicsWithListeners(
-                            databases.forApplication(),
-                            new OutboxTable(databases.jdbc.outboxTable(), databases.application),
-                            instance.cluster()),
+        StoredTopics coordinationStoredTopics(
+                DataSources databases,
+                LocalInstance instance,
+                CoordinationProperties properties,
+                Environment environment) {
+            OutboxTable table = new OutboxTable(databases.jdbc.outboxTable(), databases.application);
+            return StoredTopics.of(
+                    cluster -> JdbcDurableStore.findTopicsWithListeners(databases.forApplication(), table, cluster),
+                    instance.cluster(),
+                    ClusterName.findFormer(properties, environment),
                     instance.time());
         }
     }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 import org.springframework.validation.Errors;
@@ -31,7 +30,7 @@ import org.springframework.validation.Validator;
  * @param nodeId Unique name of this instance. Defaults to the host name, with a number appended for additional
  *     instances with that host name.
  * @param store Store that grants leases: a majority of the voters, a database, Redis, or this JVM. With auto, the
- *     voters if any are listed, else the database, else Redis. With the defaults v1 and no voters, this JVM.
+ *     voters if any are listed, else the database, else Redis.
  * @param peers Settings for the other instances.
  * @param locks Lock settings.
  * @param operations Operation settings.
@@ -43,18 +42,15 @@ import org.springframework.validation.Validator;
  * @param sideBySide Whether the LockProvider and LockRegistry beans of other libraries also acquire a lease for each
  *     lock, to allow a rolling update.
  * @param page Settings for the dashboard that shows all instances.
- * @param strictTypes Whether a payload, argument or result that loses data in JSON is refused rather than logged, and a
- *     listener gets only the types that it declares.
  * @param jobs Settings for scheduled jobs.
  * @param enabled Whether the starter is active. If not, it has no beans, and annotated methods run without coordination.
- * @param onDemand Whether features, their tables and the links between instances start only when the application uses them.
  * @param problemDetails Whether a web request that fails on a busy lock, a full queue or an unavailable store gets status 409 or 503, unless the application handles the exception.
  * @param caches Settings for Spring caches.
  */
 @ConfigurationProperties(prefix = "coordination", ignoreUnknownFields = false)
 public record CoordinationProperties(
         @Nullable String nodeId,
-        @Nullable Store store,
+        @DefaultValue("auto") Store store,
         @DefaultValue Peers peers,
         @DefaultValue Locks locks,
         @NestedConfigurationProperty @DefaultValue OperationProperties operations,
@@ -65,77 +61,11 @@ public record CoordinationProperties(
         @DefaultValue Websocket websocket,
         @DefaultValue("false") boolean sideBySide,
         @NestedConfigurationProperty @DefaultValue PageSettings page,
-        @DefaultValue("false") boolean strictTypes,
         @NestedConfigurationProperty @DefaultValue JobProperties jobs,
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("false") boolean onDemand,
-        @DefaultValue("false") boolean problemDetails,
+        @DefaultValue("true") boolean problemDetails,
         @NestedConfigurationProperty @DefaultValue CoordinationCacheProperties caches)
         implements Validator {
-
-    @ConstructorBinding
-    public CoordinationProperties {}
-
-    /** Creates properties with the default values of the settings that were added after {@code page}. */
-    public CoordinationProperties(
-            @Nullable String nodeId,
-            @Nullable Store store,
-            Peers peers,
-            Locks locks,
-            OperationProperties operations,
-            MessageProperties messages,
-            ElectionProperties election,
-            Jdbc jdbc,
-            Redis redis,
-            Websocket websocket,
-            boolean sideBySide,
-            PageSettings page) {
-        this(
-                nodeId,
-                store,
-                peers,
-                locks,
-                operations,
-                messages,
-                election,
-                jdbc,
-                redis,
-                websocket,
-                sideBySide,
-                page,
-                false,
-                new JobProperties(false, null, false),
-                true,
-                false,
-                false,
-                new CoordinationCacheProperties(List.of()));
-    }
-
-    /** Creates properties with default values for {@code websocket}, {@code sideBySide} and {@code page}. */
-    public CoordinationProperties(
-            @Nullable String nodeId,
-            @Nullable Store store,
-            Peers peers,
-            Locks locks,
-            OperationProperties operations,
-            MessageProperties messages,
-            ElectionProperties election,
-            Jdbc jdbc,
-            Redis redis) {
-        this(
-                nodeId,
-                store,
-                peers,
-                locks,
-                operations,
-                messages,
-                election,
-                jdbc,
-                redis,
-                new Websocket(false),
-                false,
-                PageSettings.DEFAULTS);
-    }
 
     /**
      * Hashes only one component. Spring hashes beans during startup, and the generated {@code hashCode} of a large
@@ -174,13 +104,13 @@ public record CoordinationProperties(
     }
 
     /**
-     * The configured store, or the default.
+     * The store that the properties select.
      *
      * @hidden
      */
     @Internal
     public Store effectiveStore() {
-        if (store == null || store == Store.AUTO || store == Store.PEERS && !peers.enabled()) {
+        if (store == Store.AUTO || store == Store.PEERS && !peers.enabled()) {
             return peers.members().isEmpty() ? Store.LOCAL : Store.PEERS;
         }
         return store;
@@ -256,46 +186,10 @@ public record CoordinationProperties(
             @Nullable String advertise,
             @DefaultValue("true") boolean direct) {
 
-        @ConstructorBinding
         public Peers {
             members = enabled ? Map.copyOf(members) : Map.of();
             previousMembers = List.copyOf(previousMembers);
             dataDirectory = enabled ? dataDirectory : null;
-        }
-
-        /** Creates settings with direct links and automatically detected addresses. */
-        public Peers(
-                boolean enabled,
-                Map<String, String> members,
-                @Nullable Role role,
-                boolean workers,
-                @Nullable String cluster,
-                @Nullable Integer port,
-                @Nullable String address,
-                Ssl ssl,
-                List<String> previousMembers,
-                boolean fresh,
-                @Nullable String secret,
-                Duration grant,
-                @Nullable String dataDirectory,
-                Duration maxClockDifference) {
-            this(
-                    enabled,
-                    members,
-                    role,
-                    workers,
-                    cluster,
-                    port,
-                    address,
-                    ssl,
-                    previousMembers,
-                    fresh,
-                    secret,
-                    grant,
-                    dataDirectory,
-                    maxClockDifference,
-                    null,
-                    true);
         }
 
         /** Returns a description that omits the secret. */
@@ -318,18 +212,8 @@ public record CoordinationProperties(
      *
      * @param bundle Name of the SSL bundle for mutual TLS. Listed instances need either this or a secret. Discovered
      *     instances with a bundle link only with instances whose certificate it trusts.
-     * @param legacyCipher Whether to link without TLS. It has no effect, because discovered instances always use TLS.
      */
-    public record Ssl(@Nullable String bundle, @Nullable Boolean legacyCipher) {
-
-        @ConstructorBinding
-        public Ssl {}
-
-        /** Creates settings with the default for {@code legacyCipher}. */
-        public Ssl(@Nullable String bundle) {
-            this(bundle, null);
-        }
-    }
+    public record Ssl(@Nullable String bundle) {}
 
     /**
      * Default settings for all locks.
@@ -355,7 +239,7 @@ public record CoordinationProperties(
      *     application never catches a deadlock or a lost connection within a transaction.
      */
     public record Locks(
-            @DefaultValue("30s") Duration lease,
+            @DefaultValue("10s") Duration lease,
             @Nullable Duration waitAtMost,
             @DefaultValue("100ms") Duration retryInterval,
             @DefaultValue("300") int maxRetries,
@@ -368,78 +252,11 @@ public record CoordinationProperties(
             @DefaultValue("10000") int maximumWaiting,
             @DefaultValue("100000") int maximumResources,
             @DefaultValue Map<String, NamedLock> names,
-            @DefaultValue("false") boolean fenced,
+            @DefaultValue("true") boolean fenced,
             @DefaultValue("true") boolean detectCaughtDeadlocks) {
 
-        @ConstructorBinding
         public Locks {
             names = Map.copyOf(names);
-        }
-
-        /** Creates settings that detect caught deadlocks. */
-        public Locks(
-                Duration lease,
-                @Nullable Duration waitAtMost,
-                Duration retryInterval,
-                int maxRetries,
-                Duration maximumHold,
-                OnLost onLost,
-                WhenBusy whenBusy,
-                OnStoreFailure onStoreFailure,
-                Duration minimumHold,
-                boolean renew,
-                int maximumWaiting,
-                int maximumResources,
-                Map<String, NamedLock> names,
-                boolean fenced) {
-            this(
-                    lease,
-                    waitAtMost,
-                    retryInterval,
-                    maxRetries,
-                    maximumHold,
-                    onLost,
-                    whenBusy,
-                    onStoreFailure,
-                    minimumHold,
-                    renew,
-                    maximumWaiting,
-                    maximumResources,
-                    names,
-                    fenced,
-                    true);
-        }
-
-        /** Creates settings without fencing. */
-        public Locks(
-                Duration lease,
-                @Nullable Duration waitAtMost,
-                Duration retryInterval,
-                int maxRetries,
-                Duration maximumHold,
-                OnLost onLost,
-                WhenBusy whenBusy,
-                OnStoreFailure onStoreFailure,
-                Duration minimumHold,
-                boolean renew,
-                int maximumWaiting,
-                int maximumResources,
-                Map<String, NamedLock> names) {
-            this(
-                    lease,
-                    waitAtMost,
-                    retryInterval,
-                    maxRetries,
-                    maximumHold,
-                    onLost,
-                    whenBusy,
-                    onStoreFailure,
-                    minimumHold,
-                    renew,
-                    maximumWaiting,
-                    maximumResources,
-                    names,
-                    false);
         }
 
         /** {@return the options for locks whose name is not in {@link #names()}} */
@@ -479,65 +296,7 @@ public record CoordinationProperties(
             @Nullable Duration minimumHold,
             @Nullable Boolean renew,
             @Nullable Integer permits,
-            @Nullable Boolean fenced) {
-
-        @ConstructorBinding
-        public NamedLock {}
-
-        /** Creates settings that do not override fencing. */
-        public NamedLock(
-                @Nullable Duration lease,
-                @Nullable Duration waitAtMost,
-                @Nullable Duration retryInterval,
-                @Nullable Integer maxRetries,
-                @Nullable Duration maximumHold,
-                @Nullable OnLost onLost,
-                @Nullable WhenBusy whenBusy,
-                @Nullable OnStoreFailure onStoreFailure,
-                @Nullable Duration minimumHold,
-                @Nullable Boolean renew,
-                @Nullable Integer permits) {
-            this(
-                    lease,
-                    waitAtMost,
-                    retryInterval,
-                    maxRetries,
-                    maximumHold,
-                    onLost,
-                    whenBusy,
-                    onStoreFailure,
-                    minimumHold,
-                    renew,
-                    permits,
-                    null);
-        }
-
-        /** Creates settings without a number of permits. */
-        public NamedLock(
-                @Nullable Duration lease,
-                @Nullable Duration waitAtMost,
-                @Nullable Duration retryInterval,
-                @Nullable Integer maxRetries,
-                @Nullable Duration maximumHold,
-                @Nullable OnLost onLost,
-                @Nullable WhenBusy whenBusy,
-                @Nullable OnStoreFailure onStoreFailure,
-                @Nullable Duration minimumHold,
-                @Nullable Boolean renew) {
-            this(
-                    lease,
-                    waitAtMost,
-                    retryInterval,
-                    maxRetries,
-                    maximumHold,
-                    onLost,
-                    whenBusy,
-                    onStoreFailure,
-                    minimumHold,
-                    renew,
-                    null);
-        }
-    }
+            @Nullable Boolean fenced) {}
 
     /**
      * Database settings.
@@ -555,7 +314,6 @@ public record CoordinationProperties(
      * @param mailboxTable Table that carries messages between instances without a direct link. On PostgreSQL, it is
      *     needed only if notifications are not delivered.
      * @param jobTable Table of the latest ticks and runs of scheduled jobs, in the same database as the lock table.
-     * @param requireTables Whether startup fails if a feature in use lacks its table, rather than continuing with weaker guarantees.
      */
     public record Jdbc(
             @Nullable String dataSource,
@@ -567,82 +325,7 @@ public record CoordinationProperties(
             @Nullable String application,
             @DefaultValue(OutboxTable.DEFAULT_NAME) String outboxTable,
             @DefaultValue(MailboxTable.DEFAULT_NAME) String mailboxTable,
-            @DefaultValue(JobTable.DEFAULT_NAME) String jobTable,
-            @DefaultValue("false") boolean requireTables) {
-
-        @ConstructorBinding
-        public Jdbc {}
-
-        /** Creates settings that do not require tables. */
-        public Jdbc(
-                @Nullable String dataSource,
-                String lockTable,
-                String fenceTable,
-                String inboxTable,
-                String stateTable,
-                SchemaInitialization initializeSchema,
-                @Nullable String application,
-                String outboxTable,
-                String mailboxTable,
-                String jobTable) {
-            this(
-                    dataSource,
-                    lockTable,
-                    fenceTable,
-                    inboxTable,
-                    stateTable,
-                    initializeSchema,
-                    application,
-                    outboxTable,
-                    mailboxTable,
-                    jobTable,
-                    false);
-        }
-
-        /** Creates settings without an application name and with default names for the remaining tables. */
-        public Jdbc(
-                @Nullable String dataSource,
-                String lockTable,
-                String fenceTable,
-                String inboxTable,
-                String stateTable,
-                SchemaInitialization initializeSchema) {
-            this(
-                    dataSource,
-                    lockTable,
-                    fenceTable,
-                    inboxTable,
-                    stateTable,
-                    initializeSchema,
-                    null,
-                    OutboxTable.DEFAULT_NAME,
-                    MailboxTable.DEFAULT_NAME);
-        }
-
-        /** Creates settings with the default job table. */
-        public Jdbc(
-                @Nullable String dataSource,
-                String lockTable,
-                String fenceTable,
-                String inboxTable,
-                String stateTable,
-                SchemaInitialization initializeSchema,
-                @Nullable String application,
-                String outboxTable,
-                String mailboxTable) {
-            this(
-                    dataSource,
-                    lockTable,
-                    fenceTable,
-                    inboxTable,
-                    stateTable,
-                    initializeSchema,
-                    application,
-                    outboxTable,
-                    mailboxTable,
-                    JobTable.DEFAULT_NAME);
-        }
-    }
+            @DefaultValue(JobTable.DEFAULT_NAME) String jobTable) {}
 
     /**
      * Redis settings, used with coordination.store=redis.

@@ -24,7 +24,6 @@ import io.coordination.spring.internal.store.MissingDataSourceAnalyzer;
 import io.coordination.spring.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.method.OperationTransactionAdvisor;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -76,7 +75,6 @@ public final class DurableOperationsAutoConfiguration {
             ObjectProvider<DistributedLockManager> locks,
             ObjectProvider<OperationObserver> observers,
             ObjectProvider<InstanceCoordinator> coordinators,
-            TypePolicy typePolicy,
             WorkContext workContext,
             Environment environment) {
         return new DurableOperations(new JournalContext(
@@ -98,7 +96,6 @@ public final class DurableOperationsAutoConfiguration {
                         .orElseGet(() -> Workers.onDemand("coordination-recovery")),
                 instance.time(),
                 instance.scheduler(),
-                typePolicy,
                 workContext,
                 lock -> isLeaderLock(lock, coordinators)));
     }

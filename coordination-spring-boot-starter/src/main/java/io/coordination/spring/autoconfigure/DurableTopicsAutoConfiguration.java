@@ -1,6 +1,5 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.ContextPropagator;
 import io.coordination.causal.DeadLetters;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
@@ -20,15 +19,9 @@ import io.coordination.spring.internal.message.StoredTopics;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.TableInitializerBean;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -39,7 +32,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -56,12 +48,9 @@ import org.springframework.util.function.SingletonSupplier;
     PlatformTransactionManager.class,
     DataSourceScriptDatabaseInitializer.class
 })
-@Conditional(JdbcOutboxAutoConfiguration.OnPossiblyDurableTopicCondition.class)
 @ConditionalOnSingleCandidate(JdbcOutbox.class)
 @Import({CommonConfiguration.class, DataSources.class})
 public final class DurableTopicsAutoConfiguration {
-
-    private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
 
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
@@ -102,12 +91,14 @@ public final class DurableTopicsAutoConfiguration {
                 && !runtime.durableTopics.isEmpty()) {
             createTables.run();
         }
-        AtomicReference<@Nullable String> headersProblem = new AtomicReference<>();
         DurableContext context = new DurableContext(
                 instance.id(),
                 codec,
                 tables.store(),
-                () -> checkTables(tables, databases, headersProblem::set),
+                () -> {
+                    databases.requireCreated(Feature.TOPICS);
+                    return tables.findProblem();
+                },
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lazyDeadLetters(deadLetters),
                 CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
@@ -119,64 +110,26 @@ public final class DurableTopicsAutoConfiguration {
                 messages.unreadableTimeout(),
                 runtime.messaging);
         Set<String> names = new HashSet<>(runtime.durableTopics);
-        if (messages.followDurableTopics()) {
-            storedTopics.ifAvailable(stored -> names.addAll(stored.readAtStartup()));
-        }
+        storedTopics.ifAvailable(stored -> names.addAll(stored.readAtStartup()));
         DurableTopics topics = new DurableTopics(names, outbox, context, Links.findChannel(beans));
-        requireTables(topics.tableProblem(), headersProblem.get(), properties, beans);
+        requireTables(topics, databases);
         runtime.onNewDurableTopic(topic -> {
             createTables.run();
             topics.forTimers().addBeforeStart(topic);
-            requireTables(topics.tableProblem(), headersProblem.get(), properties, beans);
+            requireTables(topics, databases);
         });
         return topics;
     }
 
-    private static void requireTables(
-            @Nullable String tableProblem,
-            @Nullable String headersProblem,
-            CoordinationProperties properties,
-            ListableBeanFactory beans) {
-        if (tableProblem != null && properties.jdbc().requireTables()) {
-            throw new SetupException(
-                    "coordination.jdbc.outbox-table",
-                    properties.jdbc().outboxTable(),
-                    "Durable topics need their tables. " + tableProblem);
-        }
-
-        if (headersProblem != null
-                && (properties.strictTypes()
-                        || properties.jdbc().requireTables()
-                        || beans.getBeanNamesForType(ContextPropagator.class, true, false).length > 0)) {
-            throw new SetupException(
-                    "coordination.jdbc.outbox-table",
-                    properties.jdbc().outboxTable(),
-                    "Strict types, required tables and a ContextPropagator need the headers of durable messages. "
-                            + headersProblem);
-        }
+    private static void requireTables(DurableTopics topics, DataSources databases) {
+        topics.findTableProblem().ifPresent(problem -> {
+            throw new SetupException("coordination.jdbc.outbox-table", databases.jdbc.outboxTable(), problem);
+        });
     }
 
     @Bean
     @ConditionalOnMissingBean
     DurableListeners coordinationDurableListeners(DurableTopics topics) {
         return topics.listeners();
-    }
-
-    private static Optional<String> checkTables(
-            JdbcDurableStore durableStore, DataSources databases, Consumer<String> onHeadersProblem) {
-        databases.requireCreated(Feature.TOPICS);
-
-        Optional<String> problem = durableStore.findProblem();
-        problem.ifPresent(reason -> log.warn(
-                "Without the tables of durable topics, durable messages are deleted when the running"
-                        + " instances have handled them, and their dead letters stay in memory. {} Then restart this instance.",
-                reason));
-        if (problem.isEmpty()) {
-            durableStore.findHeadersProblem().ifPresent(reason -> {
-                log.warn("Durable messages are stored without their type names and traces. {}", reason);
-                onHeadersProblem.accept(reason);
-            });
-        }
-        return problem;
     }
 }

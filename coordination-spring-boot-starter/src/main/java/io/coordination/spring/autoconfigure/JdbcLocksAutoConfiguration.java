@@ -12,6 +12,7 @@ import io.coordination.jdbc.LockTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.PostgresWakeUps;
 import io.coordination.jdbc.TableMailbox;
+import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.fence.GrantRaiser;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableInitializer;
@@ -33,9 +34,7 @@ import io.coordination.spring.internal.properties.ConditionalOnSetting;
 import io.coordination.spring.internal.store.BeanStoreProvider;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.LocalStoreProvider;
-import io.coordination.spring.internal.store.PoolAddress;
 import io.coordination.spring.internal.store.TableInitializerBean;
-import io.coordination.spring.job.FallbackJobStore;
 import io.coordination.store.StoreProvider;
 import io.coordination.time.TimeSource;
 import javax.sql.DataSource;
@@ -75,7 +74,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
         })
 @ConditionalOnSetting(
         name = "coordination.store",
-        havingValue = {"jdbc", "auto"})
+        havingValue = {"jdbc", "auto"},
+        matchIfMissing = true)
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class})
 @Conditional(JdbcLocksAutoConfiguration.OnDatabaseCondition.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class, StoreProvider.class})
@@ -136,12 +136,8 @@ public final class JdbcLocksAutoConfiguration {
                 connections.dataSource(),
                 new JobTable(databases.jdbc.jobTable(), databases.application),
                 DataSources.DATABASE_TIMEOUT);
-        if (databases.jdbc.requireTables()) {
-            initializer.require(databases.tables(Feature.JOB), store::checkWritePrivileges);
-            return store;
-        }
-        return new FallbackJobStore(
-                store, () -> initializer.isPending(databases.tables(Feature.JOB)), JobsAutoConfiguration.TIME_SOURCE);
+        initializer.require(databases.tables(Feature.JOB), store::checkWritePrivileges);
+        return store;
     }
 
     @Bean(destroyMethod = "close")
@@ -187,7 +183,14 @@ public final class JdbcLocksAutoConfiguration {
         claims.ifAvailable(claim -> claim.failure().ifPresent(initializer::onFailure));
         // The lease store that wraps this one reports an outage
         initializer
-                .require(databases.tables(Feature.LOCK), store::check)
+                .require(databases.tables(Feature.LOCK), () -> {
+                    store.check();
+                    // Locks from code would otherwise find an outdated table of fences only at their first use
+                    if (fencing != null && databases.applicationDataSource() == null) {
+                        Database.of(connections.dataSource(), DataSources.DATABASE_TIMEOUT, Database.Explainer.NONE)
+                                .run(databases.tables(Feature.FENCE)::requireAddedColumns);
+                    }
+                })
                 .ifPresent(failure -> LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class)
                         .debug("The lock table could not be checked", failure));
         return store;
@@ -213,9 +216,6 @@ public final class JdbcLocksAutoConfiguration {
             LockConnections connections,
             CoordinationProperties properties,
             Environment environment) {
-        if (!PoolAddress.hasEmbeddedUrl(databases.lockDataSource())) {
-            ClusterName.warnIfMissing(properties, environment);
-        }
         return new JdbcRegistry(
                 connections.dataSource(),
                 databases.lockTable(),

@@ -4,7 +4,6 @@ import io.coordination.causal.Outbox;
 import io.coordination.jdbc.JdbcOutbox;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.schema.Feature;
-import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.LogText;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.internal.link.ExpectedUse;
@@ -14,7 +13,6 @@ import io.coordination.spring.internal.properties.SettingOutcome;
 import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.SingleDataSourceCondition;
 import io.coordination.spring.internal.store.TableInitializerBean;
-import io.coordination.state.StateDefinition;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -22,12 +20,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -41,14 +36,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Auto-configuration for the outbox of durable messages, which is stored in the database that the application's
- * transactions use. The outbox exists whenever a topic may turn out to be durable. Its tables are created at startup
+ * transactions use. The outbox always exists, because any topic may turn out to be durable. Its tables are created at startup
  * only if this instance is known to have such a topic, so that other applications get no tables that they never use.
  */
 @AutoConfiguration(
         after = CoordinationMessagesAutoConfiguration.class,
         afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-@Conditional({SingleDataSourceCondition.class, JdbcOutboxAutoConfiguration.OnPossiblyDurableTopicCondition.class})
+@Conditional(SingleDataSourceCondition.class)
 @ConditionalOnMissingBean(Outbox.class)
 @Import({CommonConfiguration.class, DataSources.class})
 public final class JdbcOutboxAutoConfiguration {
@@ -92,30 +87,6 @@ public final class JdbcOutboxAutoConfiguration {
                         "The database is unavailable, so durable messages cannot be published for now: {}",
                         LogText.describe(failure)));
         return outbox;
-    }
-
-    /** Matches if a topic is durable, or may turn out to be. */
-    static final class OnPossiblyDurableTopicCondition extends AnyNestedCondition {
-
-        OnPossiblyDurableTopicCondition() {
-            super(ConfigurationPhase.REGISTER_BEAN);
-        }
-
-        @Conditional(OnOwnDurableTopicCondition.class)
-        static final class HasOwnTopic {}
-
-        /** Whether a definition has timeouts is known only when its bean has been created. */
-        @ConditionalOnBean(value = StateDefinition.class, name = "coordinationSynchronizer")
-        @ConditionalOnSingleCandidate(DistributedLockManager.class)
-        static final class MayHaveStateTimeouts {}
-
-        @Override
-        public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            ConditionOutcome settings = SettingOutcome.neededByAny(
-                    context.getEnvironment(), Setting.of("coordination.messages.follow-durable-topics"), DURABLE_TOPIC);
-            ConditionOutcome outcome = settings.isMatch() ? settings : super.getMatchOutcome(context, metadata);
-            return outcome.isMatch() ? outcome : settings;
-        }
     }
 
     /**

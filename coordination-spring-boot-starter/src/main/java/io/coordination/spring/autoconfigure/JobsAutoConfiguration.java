@@ -116,7 +116,7 @@ public final class JobsAutoConfiguration {
                 jobs,
                 calls,
                 new EmbeddedValueResolver(beans),
-                properties.jobs().ownThreads() ? runtime.threads()::execute : null,
+                runtime.threads()::execute,
                 properties.jobs().runMissedTick()));
     }
 
@@ -168,7 +168,7 @@ public final class JobsAutoConfiguration {
                 calls,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 configuredLocks::jobOptions,
-                configuredLocks::jobLimits,
+                name -> ConfiguredLocks.jobLimits(configuredLocks.jobOptions(name)),
                 runtime.threads()::execute,
                 properties.jobs().runMissedTick());
     }

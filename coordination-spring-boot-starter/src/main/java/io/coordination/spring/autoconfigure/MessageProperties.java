@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -26,12 +25,8 @@ import org.springframework.util.unit.DataSize;
  *     they continue without it.
  * @param topics Settings by topic. They override the settings in the code.
  * @param retention How long the messages of a durable topic are retained while no listener is registered for it.
- * @param strictTransactions Whether startup fails, rather than warns, if the transaction that a listener declares
- *     cannot also record its message.
  * @param unreadableTimeout How long a durable message that this instance cannot read waits for another version of the
  *     application, before it becomes a dead letter.
- * @param followDurableTopics Whether this instance treats a topic as durable, rather than warns, if the database has
- *     listeners of it from other instances.
  * @param publish When the messages of a topic without its own setting are sent. Only a named topic can be durable.
  * @param attempts Number of times a message is delivered to a failing listener that does not set its own number. Does not apply to listeners that run once per application.
  */
@@ -42,43 +37,12 @@ public record MessageProperties(
         @DefaultValue("30s") Duration patience,
         @DefaultValue Map<String, Topic> topics,
         @DefaultValue("7d") Duration retention,
-        @DefaultValue("false") boolean strictTransactions,
         @DefaultValue("15m") Duration unreadableTimeout,
-        @DefaultValue("false") boolean followDurableTopics,
-        @DefaultValue("now") Publishing publish,
-        @DefaultValue("5") int attempts) {
+        @DefaultValue("after-commit") Publishing publish,
+        @DefaultValue("25") int attempts) {
 
-    @ConstructorBinding
     public MessageProperties {
         topics = Map.copyOf(topics);
-    }
-
-    /** Creates properties with the default values of the settings that were added after {@code retention}. */
-    public MessageProperties(
-            int window,
-            DataSize unhandledBytes,
-            DataSize bufferedBytes,
-            Duration patience,
-            Map<String, Topic> topics,
-            Duration retention) {
-        this(
-                window,
-                unhandledBytes,
-                bufferedBytes,
-                patience,
-                topics,
-                retention,
-                false,
-                Duration.ofMinutes(15),
-                false,
-                Publishing.NOW,
-                SubscriberOptions.defaults().attempts());
-    }
-
-    /** Creates properties with the default retention. */
-    public MessageProperties(
-            int window, DataSize unhandledBytes, DataSize bufferedBytes, Duration patience, Map<String, Topic> topics) {
-        this(window, unhandledBytes, bufferedBytes, patience, topics, Duration.ofDays(7));
     }
 
     /**
@@ -90,7 +54,7 @@ public record MessageProperties(
      * @param longestBackoff Maximum delay after a failure.
      * @param timeout How long a listener may take for one message before it is interrupted.
      * @param publish When messages are sent: immediately, after the publishing transaction commits, or durably, which
-     *     is after the commit even if the instance stops in between.
+     *     is after the commit even if the instance stops in between. Defaults to coordination.messages.publish.
      */
     @ConfigurationPropertiesSource
     public record Topic(
@@ -99,20 +63,7 @@ public record MessageProperties(
             @Nullable Duration firstBackoff,
             @Nullable Duration longestBackoff,
             @Nullable Duration timeout,
-            @DefaultValue("now") Publishing publish) {
-
-        @ConstructorBinding
-        public Topic {}
-
-        /** Creates settings for a topic whose messages are sent immediately. */
-        public Topic(
-                @Nullable Integer concurrency,
-                @Nullable Integer attempts,
-                @Nullable Duration firstBackoff,
-                @Nullable Duration longestBackoff,
-                @Nullable Duration timeout) {
-            this(concurrency, attempts, firstBackoff, longestBackoff, timeout, Publishing.NOW);
-        }
+            @Nullable Publishing publish) {
 
         /** @hidden */
         @Internal
@@ -140,7 +91,8 @@ public record MessageProperties(
     @Internal
     public Map<String, Publishing> publishing() {
         return topics.entrySet().stream()
-                .filter(topic -> topic.getValue().publish() != Publishing.NOW)
+                .filter(topic ->
+                        topic.getValue().publish() != null && topic.getValue().publish() != Publishing.NOW)
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, topic -> topic.getValue().publish()));
     }

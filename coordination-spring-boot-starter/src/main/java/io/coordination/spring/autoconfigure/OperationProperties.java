@@ -9,7 +9,6 @@ import io.coordination.operation.WhenFull;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -30,8 +29,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param priority Default priority of an operation.
  * @param timeout Maximum time the body of an operation may take, measured from the time at which it gets an execution
  *     slot. Must not be 0 or exceed 365 days, which none stands for.
- * @param queueTimeout Maximum time an operation may wait for its turn, or none. Must not be 0. Unlimited with the
- *     defaults v1.
+ * @param queueTimeout Maximum time an operation may wait for its turn, or none. Must not be 0.
  * @param deadline Maximum time from the submission of an operation to the end of its body, or none. Must not be 0. Unlimited by
  *     default.
  * @param interrupt Whether cancellation interrupts the body.
@@ -43,10 +41,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param rollbackAttempts Total number of attempts for a rollback that throws an exception.
  * @param shutdown Behavior when the application shuts down.
  * @param durable Settings for the journal of durable operations.
- * @param releaseSlotOnLockWait Whether an operation that waits for its lock gives its execution slot to another one. It continues as soon as it has the lock, even if all slots are in use.
  */
 public record OperationProperties(
-        @DefaultValue("1") int concurrency,
+        @DefaultValue("256") int concurrency,
         @DefaultValue("1024") int queueCapacity,
         @Nullable Integer reservedForCritical,
         @DefaultValue("reject") WhenFull whenFull,
@@ -57,7 +54,7 @@ public record OperationProperties(
         @DefaultValue("60s") Duration stallThreshold,
         @DefaultValue("medium") Priority priority,
         @DefaultValue("30s") Duration timeout,
-        @Nullable Duration queueTimeout,
+        @DefaultValue("30s") Duration queueTimeout,
         @Nullable Duration deadline,
         @DefaultValue("true") boolean interrupt,
         @DefaultValue("5s") Duration cancelGrace,
@@ -67,109 +64,7 @@ public record OperationProperties(
         @DefaultValue("30s") Duration rollbackTimeout,
         @DefaultValue("3") int rollbackAttempts,
         @DefaultValue Shutdown shutdown,
-        @NestedConfigurationProperty @DefaultValue DurableOperationProperties durable,
-        @DefaultValue("false") boolean releaseSlotOnLockWait) {
-
-    @ConstructorBinding
-    public OperationProperties {}
-
-    /** Creates properties with which an operation keeps its slot while it waits for its lock. */
-    public OperationProperties(
-            int concurrency,
-            int queueCapacity,
-            @Nullable Integer reservedForCritical,
-            WhenFull whenFull,
-            Duration offerTimeout,
-            Duration agingInterval,
-            int rememberedIds,
-            Duration rememberFor,
-            Duration stallThreshold,
-            Priority priority,
-            Duration timeout,
-            @Nullable Duration queueTimeout,
-            @Nullable Duration deadline,
-            boolean interrupt,
-            Duration cancelGrace,
-            OnAbandoned onAbandoned,
-            int retries,
-            Duration retryBackoff,
-            Duration rollbackTimeout,
-            int rollbackAttempts,
-            Shutdown shutdown,
-            DurableOperationProperties durable) {
-        this(
-                concurrency,
-                queueCapacity,
-                reservedForCritical,
-                whenFull,
-                offerTimeout,
-                agingInterval,
-                rememberedIds,
-                rememberFor,
-                stallThreshold,
-                priority,
-                timeout,
-                queueTimeout,
-                deadline,
-                interrupt,
-                cancelGrace,
-                onAbandoned,
-                retries,
-                retryBackoff,
-                rollbackTimeout,
-                rollbackAttempts,
-                shutdown,
-                durable,
-                false);
-    }
-
-    /** Creates properties with the default settings for durable operations. */
-    public OperationProperties(
-            int concurrency,
-            int queueCapacity,
-            @Nullable Integer reservedForCritical,
-            WhenFull whenFull,
-            Duration offerTimeout,
-            Duration agingInterval,
-            int rememberedIds,
-            Duration rememberFor,
-            Duration stallThreshold,
-            Priority priority,
-            Duration timeout,
-            @Nullable Duration queueTimeout,
-            @Nullable Duration deadline,
-            boolean interrupt,
-            Duration cancelGrace,
-            OnAbandoned onAbandoned,
-            int retries,
-            Duration retryBackoff,
-            Duration rollbackTimeout,
-            int rollbackAttempts,
-            Shutdown shutdown) {
-        this(
-                concurrency,
-                queueCapacity,
-                reservedForCritical,
-                whenFull,
-                offerTimeout,
-                agingInterval,
-                rememberedIds,
-                rememberFor,
-                stallThreshold,
-                priority,
-                timeout,
-                queueTimeout,
-                deadline,
-                interrupt,
-                cancelGrace,
-                onAbandoned,
-                retries,
-                retryBackoff,
-                rollbackTimeout,
-                rollbackAttempts,
-                shutdown,
-                DurableOperationProperties.DEFAULTS);
-    }
+        @NestedConfigurationProperty @DefaultValue DurableOperationProperties durable) {
 
     /** The name of the executor in meters and thread names. */
     static final String EXECUTOR_NAME = "operations";
@@ -189,7 +84,7 @@ public record OperationProperties(
         return new OperationOptions(
                 priority,
                 timeout,
-                queueTimeout,
+                queueTimeout.equals(OperationOptions.LONGEST) ? null : queueTimeout,
                 deadline,
                 interrupt,
                 cancelGrace,
@@ -205,7 +100,6 @@ public record OperationProperties(
         OperationExecutorBuilder builder = new OperationExecutorBuilder()
                 .name(EXECUTOR_NAME)
                 .concurrency(concurrency)
-                .releaseSlotOnLockWait(releaseSlotOnLockWait)
                 .queueCapacity(queueCapacity)
                 .whenFull(whenFull)
                 .offerTimeout(offerTimeout)

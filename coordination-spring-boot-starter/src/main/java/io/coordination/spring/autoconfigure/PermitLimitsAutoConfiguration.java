@@ -5,7 +5,6 @@ import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.internal.lifecycle.FeatureRuntime;
 import io.coordination.spring.internal.lifecycle.Phases;
 import io.coordination.spring.internal.link.LinkRuntime;
-import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.permits.PermitLimits;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -20,9 +19,9 @@ import org.springframework.context.annotation.Bean;
 public final class PermitLimitsAutoConfiguration {
 
     @Bean
-    PermitLimits coordinationPermitLimits(ConfiguredLocks configured) {
+    PermitLimits coordinationPermitLimits(CoordinationProperties properties) {
         PermitLimits limits = new PermitLimits();
-        configured.names().forEach((name, settings) -> {
+        properties.locks().names().forEach((name, settings) -> {
             if (settings.permits() != null) {
                 limits.lockNamed(name, settings.permits());
             }

@@ -12,11 +12,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Auto-configuration that answers refused web requests with status 409, 422 or 503. Enabled by {@code coordination.problem-details}. */
+/** Auto-configuration that answers refused web requests with status 409, 422 or 503. {@code coordination.problem-details} turns it off. */
 @AutoConfiguration(
         beforeName = {BootAutoConfigurationNames.WEBFLUX_ERRORS_3, BootAutoConfigurationNames.WEBFLUX_ERRORS_4})
 @ConditionalOnWebApplication
-@ConditionalOnSetting(name = "coordination.problem-details")
+@ConditionalOnSetting(name = "coordination.problem-details", matchIfMissing = true)
 public final class ProblemDetailsAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)

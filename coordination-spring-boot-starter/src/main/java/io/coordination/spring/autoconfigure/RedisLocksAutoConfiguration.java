@@ -23,6 +23,7 @@ import io.coordination.spring.internal.store.DataSources;
 import io.coordination.spring.internal.store.RedisConnections;
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreProvider;
+import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -73,7 +74,7 @@ public final class RedisLocksAutoConfiguration {
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             Setting store = super.getMatchOutcome(context, metadata).isMatch()
-                    ? Setting.of("coordination.store", "redis", "auto")
+                    ? new Setting("coordination.store", true, List.of("redis", "auto"))
                     : Setting.of("coordination.store", "redis");
             return SettingOutcome.of(store, context.getEnvironment());
         }
@@ -155,7 +156,6 @@ public final class RedisLocksAutoConfiguration {
         @ConditionalOnSetting(name = "coordination.peers.enabled", matchIfMissing = true)
         RedisRegistry coordinationRegistry(
                 RedisConnections redis, CoordinationProperties properties, Environment environment) {
-            ClusterName.warnIfMissing(properties, environment);
             return new RedisRegistry(redis.dedicated(), redis.prefix, ClusterName.of(properties, environment));
         }
 

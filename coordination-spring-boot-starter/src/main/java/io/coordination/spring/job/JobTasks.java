@@ -53,23 +53,16 @@ public final class JobTasks {
     private final JobRegistry registry;
     private final ScheduledCalls calls;
     private final StringValueResolver placeholders;
-    private final @Nullable Executor ownThreads;
+    private final Executor ownThreads;
     private final boolean runsMissedTicks;
     private final JobNames names = new JobNames();
 
     private record JobMethod(ScheduledMethod method, JobFinder.Job job) {}
 
-    /** Creates an instance. The finders are not resolved until Spring starts scheduling. */
-    public JobTasks(
-            Supplier<List<JobFinder>> finders,
-            JobRegistry registry,
-            ScheduledCalls calls,
-            StringValueResolver placeholders) {
-        this(finders, registry, calls, placeholders, null, false);
-    }
-
     /**
-     * @param ownThreads runs the jobs that name no scheduler; null to run all of them on the application's scheduler
+     * Creates an instance. The finders are not resolved until Spring starts scheduling.
+     *
+     * @param ownThreads runs the jobs that name no scheduler
      * @param runsMissedTicks whether jobs run a missed tick late, if their own settings allow that
      */
     public JobTasks(
@@ -77,7 +70,7 @@ public final class JobTasks {
             JobRegistry registry,
             ScheduledCalls calls,
             StringValueResolver placeholders,
-            @Nullable Executor ownThreads,
+            Executor ownThreads,
             boolean runsMissedTicks) {
         this.ownThreads = ownThreads;
         this.runsMissedTicks = runsMissedTicks;
@@ -194,7 +187,7 @@ public final class JobTasks {
     }
 
     private void dispatch(DispatchedTask task, TaskScheduler scheduler, JobErrors errors) {
-        if (ownThreads == null || StringUtils.hasLength(task.getQualifier())) {
+        if (StringUtils.hasLength(task.getQualifier())) {
             Object unused = runOn(scheduler, task);
             return;
         }

@@ -9,32 +9,23 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a lock from one source. A component is null if that source does not set it. Components that are not
- * described here have the same meaning as in {@link LockOptions}.
+ * The settings of a lock from one source, such as an annotation or the properties for its name.
  *
- * @param whenBusy what happens to a call when the lock is busy
- * @param onStoreFailure what happens to a call when the store does not respond
+ * @param options the options that this source sets
+ * @param whenBusy what happens to a call when the lock is busy; null if not set
+ * @param onStoreFailure what happens to a call when the store does not respond; null if not set
  * @hidden
  */
 @Internal
 public record LockSettings(
-        @Nullable Duration lease,
-        @Nullable Duration waitAtMost,
-        @Nullable Duration retryInterval,
-        @Nullable Integer maxRetries,
-        @Nullable Duration maximumHold,
-        @Nullable OnLost onLost,
-        @Nullable Boolean renew,
-        @Nullable Duration minimumHold,
+        LockOptions options,
         @Nullable WhenBusy whenBusy,
-        @Nullable OnStoreFailure onStoreFailure,
-        @Nullable Integer permits,
-        @Nullable Boolean fenced) {
+        @Nullable OnStoreFailure onStoreFailure) {
 
-    static final LockSettings NONE = new LockSettings(null, null, null, null, null, null, null, null, null, null);
+    static final LockSettings NONE = new LockSettings(LockOptions.defaults(), null, null);
 
-    /** Creates settings that leave fencing unset. */
-    public LockSettings(
+    /** Returns the settings of a source. An argument is null if the source does not set it. */
+    public static LockSettings of(
             @Nullable Duration lease,
             @Nullable Duration waitAtMost,
             @Nullable Duration retryInterval,
@@ -45,85 +36,28 @@ public record LockSettings(
             @Nullable Duration minimumHold,
             @Nullable WhenBusy whenBusy,
             @Nullable OnStoreFailure onStoreFailure,
-            @Nullable Integer permits) {
-        this(
-                lease,
-                waitAtMost,
-                retryInterval,
-                maxRetries,
-                maximumHold,
-                onLost,
-                renew,
-                minimumHold,
-                whenBusy,
-                onStoreFailure,
-                permits,
-                null);
-    }
-
-    /** Creates settings that leave the number of permits unset. */
-    public LockSettings(
-            @Nullable Duration lease,
-            @Nullable Duration waitAtMost,
-            @Nullable Duration retryInterval,
-            @Nullable Integer maxRetries,
-            @Nullable Duration maximumHold,
-            @Nullable OnLost onLost,
-            @Nullable Boolean renew,
-            @Nullable Duration minimumHold,
-            @Nullable WhenBusy whenBusy,
-            @Nullable OnStoreFailure onStoreFailure) {
-        this(
-                lease,
-                waitAtMost,
-                retryInterval,
-                maxRetries,
-                maximumHold,
-                onLost,
-                renew,
-                minimumHold,
-                whenBusy,
-                onStoreFailure,
-                null);
+            @Nullable Integer permits,
+            @Nullable Boolean fenced) {
+        LockOptions options = LockOptions.defaults();
+        // A retry interval, like a number of retries, replaces the wait of a more general source
+        options = waitAtMost == null && retryInterval == null ? options : options.withWaitAtMost(waitAtMost);
+        options = lease == null ? options : options.withLease(lease);
+        options = retryInterval == null ? options : options.withRetryInterval(retryInterval);
+        options = maxRetries == null ? options : options.withMaxRetries(maxRetries);
+        options = maximumHold == null ? options : options.withMaximumHold(maximumHold);
+        options = onLost == null ? options : options.withOnLost(onLost);
+        options = renew == null ? options : options.withRenew(renew);
+        options = minimumHold == null ? options : options.withMinimumHold(minimumHold);
+        options = permits == null ? options : options.withPermits(permits);
+        options = fenced == null ? options : options.withFenced(fenced);
+        return new LockSettings(options, whenBusy, onStoreFailure);
     }
 
     /** Returns these settings, with unset values taken from more general settings. */
-    LockSettings withDefaults(LockSettings fallback) {
+    LockSettings orElse(LockSettings fallback) {
         return new LockSettings(
-                firstNonNull(lease, fallback.lease),
-                definesWait() ? waitAtMost : fallback.waitAtMost,
-                firstNonNull(retryInterval, fallback.retryInterval),
-                firstNonNull(maxRetries, fallback.maxRetries),
-                firstNonNull(maximumHold, fallback.maximumHold),
-                firstNonNull(onLost, fallback.onLost),
-                firstNonNull(renew, fallback.renew),
-                firstNonNull(minimumHold, fallback.minimumHold),
-                firstNonNull(whenBusy, fallback.whenBusy),
-                firstNonNull(onStoreFailure, fallback.onStoreFailure),
-                firstNonNull(permits, fallback.permits),
-                firstNonNull(fenced, fallback.fenced));
-    }
-
-    // Retry settings from this source take precedence over waitAtMost from a more general source
-    private boolean definesWait() {
-        return waitAtMost != null || retryInterval != null || maxRetries != null;
-    }
-
-    public LockOptions withDefaults(LockOptions defaults) {
-        return new LockOptions(
-                lease == null ? defaults.lease() : lease,
-                definesWait() ? waitAtMost : defaults.waitAtMost(),
-                retryInterval == null ? defaults.retryInterval() : retryInterval,
-                maxRetries == null ? defaults.maxRetries() : maxRetries,
-                maximumHold == null ? defaults.maximumHold() : maximumHold,
-                onLost == null ? defaults.onLost() : onLost,
-                renew == null ? defaults.renew() : renew,
-                minimumHold == null ? defaults.minimumHold() : minimumHold,
-                permits == null ? defaults.permits() : permits,
-                fenced == null ? defaults.fenced() : fenced);
-    }
-
-    private static <T> @Nullable T firstNonNull(@Nullable T specific, @Nullable T fallback) {
-        return specific == null ? fallback : specific;
+                options.orElse(fallback.options),
+                whenBusy == null ? fallback.whenBusy : whenBusy,
+                onStoreFailure == null ? fallback.onStoreFailure : onStoreFailure);
     }
 }

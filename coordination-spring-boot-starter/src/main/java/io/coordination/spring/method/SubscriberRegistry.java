@@ -2,7 +2,6 @@ package io.coordination.spring.method;
 
 import io.coordination.Internal;
 import io.coordination.causal.Subscriber;
-import io.coordination.causal.SubscriberOptions;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +29,5 @@ public interface SubscriberRegistry {
     /** {@return the reason why a subscriber cannot declare the payload type and the remedy, or null if it can} */
     default @Nullable String findTypeProblem(String subscriber, Type type) {
         return null;
-    }
-
-    /** {@return whether startup fails if the transaction that a listener declares cannot also record its message} */
-    default boolean hasStrictTransactions() {
-        return false;
-    }
-
-    /** {@return the number of attempts for a listener that does not set it} */
-    default int defaultAttempts() {
-        return SubscriberOptions.defaults().attempts();
     }
 }

@@ -59,7 +59,7 @@ class ActuatorOverHttpTests {
             JsonNode report = get("/actuator/coordination?name=held");
 
             assertThat(report.propertyNames())
-                    .containsExactly("node", "scope", "store", "totals", "held", "waiting", "history", "defaults");
+                    .containsExactly("node", "scope", "store", "totals", "held", "waiting", "history");
 
             assertThat(report.path("node").asString()).isEqualTo("box-a");
             assertThat(report.path("scope").asString()).isEqualTo("this JVM");

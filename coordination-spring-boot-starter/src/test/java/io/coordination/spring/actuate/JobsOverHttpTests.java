@@ -2,14 +2,12 @@ package io.coordination.spring.actuate;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobSettings;
 import io.coordination.job.Schedule;
-import io.coordination.job.ScheduledJobs;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -196,26 +194,6 @@ class JobsOverHttpTests {
         JsonNode section = get(worker, "coordination").path("scheduledJobs");
         assertThat(section.path("total").asInt()).isEqualTo(500);
         assertThat(section.path("jobs")).hasSize(100);
-    }
-
-    @Test
-    void missingTableIsReported() throws Exception {
-        start("old", List.of(), "--spring.main.web-application-type=none");
-        ConfigurableApplicationContext web = start(
-                "web",
-                List.of(Invoices.class),
-                "--coordination.jdbc.initialize-schema=never",
-                "--coordination.jdbc.require-tables=false");
-
-        awaitPage(
-                web,
-                page -> assertThat(problemMessages(page)).containsExactly("The ticks of jobs are not shared by web."));
-        JsonNode section = get(web, "coordination").path("scheduledJobs");
-        assertThat(section.path("warning").asString()).contains("R__coordination_tables.sql");
-        assertThat(section.path("jobs")).hasSize(1);
-        assertThatIllegalStateException()
-                .isThrownBy(() -> web.getBean(ScheduledJobs.class).pause("invoices"))
-                .withMessageContaining("the other instances would not learn of it");
     }
 
     private ConfigurableApplicationContext start(String node, List<Class<?>> jobs, String... arguments) {

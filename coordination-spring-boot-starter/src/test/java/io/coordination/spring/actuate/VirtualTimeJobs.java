@@ -41,7 +41,7 @@ public final class VirtualTimeJobs implements JobStore {
                 new Schedule.FixedRate(Duration.ofMinutes(1)),
                 Duration.ZERO,
                 firing -> {
-                    Object unusedTick = firing.begin(new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false));
+                    Object unusedTick = firing.begin(new HoldLimits(Duration.ZERO, Duration.ofMinutes(10)));
                     Object unused = firing.end(result);
                 });
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -20,7 +21,21 @@ final class ConfigurationMetadata {
 
     /** Returns the properties by name. A map with user-defined keys counts as a single property. */
     Map<String, JsonNode> properties() {
-        return byName(rootMetadata);
+        Map<String, JsonNode> properties = byName(rootMetadata);
+        properties.keySet().removeAll(removedProperties().keySet());
+        return properties;
+    }
+
+    /** Returns the upgrade step of each removed property. */
+    Map<String, String> removedProperties() {
+        return rootMetadata
+                .path("properties")
+                .valueStream()
+                .filter(property ->
+                        property.path("deprecation").path("level").asString("").equals("error"))
+                .collect(Collectors.toMap(
+                        property -> property.path("name").asString(),
+                        property -> property.path("deprecation").path("reason").asString()));
     }
 
     /** Returns the properties by name, with maps expanded and {@code <name>} in place of each user-defined key. */

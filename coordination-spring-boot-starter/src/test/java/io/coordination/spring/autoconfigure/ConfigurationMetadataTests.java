@@ -2,14 +2,15 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.spring.internal.properties.RemovedProperty;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Tests the metadata that an IDE shows when the configuration is edited. */
 class ConfigurationMetadataTests {
 
     private static final List<String> WITHOUT_DEFAULT = List.of(
-            "coordination.jobs.maximum-hold",
             "coordination.node-id",
             "coordination.jdbc.application",
             "coordination.jdbc.data-source",
@@ -20,7 +21,6 @@ class ConfigurationMetadataTests {
             "coordination.locks.names",
             "coordination.messages.topics",
             "coordination.operations.deadline",
-            "coordination.operations.queue-timeout",
             "coordination.operations.reserved-for-critical",
             "coordination.peers.address",
             "coordination.peers.advertise",
@@ -32,10 +32,8 @@ class ConfigurationMetadataTests {
             "coordination.peers.role",
             "coordination.peers.secret",
             "coordination.peers.ssl.bundle",
-            "coordination.peers.ssl.legacy-cipher",
             "coordination.redis.connection-factory",
             "coordination.redis.prefix",
-            "coordination.store",
             "coordination.locks.wait-at-most");
 
     private final ConfigurationMetadata metadata = new ConfigurationMetadata();
@@ -44,20 +42,13 @@ class ConfigurationMetadataTests {
     void metadataListsEveryProperty() {
         assertThat(metadata.properties())
                 .containsOnlyKeys(
-                        "coordination.defaults",
                         "coordination.enabled",
-                        "coordination.on-demand",
                         "coordination.problem-details",
-                        "coordination.jdbc.require-tables",
                         "coordination.jobs.run-missed-tick",
                         "coordination.messages.attempts",
                         "coordination.messages.publish",
-                        "coordination.operations.release-slot-on-lock-wait",
-                        "coordination.messages.follow-durable-topics",
                         "coordination.messages.unreadable-timeout",
-                        "coordination.strict-types",
                         "coordination.jobs.maximum-hold",
-                        "coordination.jobs.own-threads",
                         "coordination.caches.local",
                         "coordination.caches.names",
                         "coordination.caches.shared",
@@ -81,7 +72,6 @@ class ConfigurationMetadataTests {
                         "coordination.websocket.span-instances",
                         "coordination.jdbc.state-table",
                         "coordination.locks.fenced",
-                        "coordination.messages.strict-transactions",
                         "coordination.locks.lease",
                         "coordination.locks.max-retries",
                         "coordination.locks.maximum-hold",
@@ -146,7 +136,6 @@ class ConfigurationMetadataTests {
                         "coordination.peers.role",
                         "coordination.peers.secret",
                         "coordination.peers.ssl.bundle",
-                        "coordination.peers.ssl.legacy-cipher",
                         "coordination.peers.workers",
                         "coordination.redis.connection-factory",
                         "coordination.redis.prefix",
@@ -206,5 +195,12 @@ class ConfigurationMetadataTests {
                         "coordination.locks.names.values",
                         "coordination.messages.topics.keys",
                         "coordination.messages.topics.values");
+    }
+
+    @Test
+    void metadataListsTheRemovedPropertiesWithTheirUpgradeSteps() {
+        assertThat(metadata.removedProperties())
+                .isEqualTo(RemovedProperty.ALL.stream()
+                        .collect(Collectors.toMap(removed -> removed.name().toString(), RemovedProperty::upgradeStep)));
     }
 }

@@ -23,18 +23,18 @@ final class ConfiguredApplications {
     private ConfiguredApplications() {}
 
     /**
-     * Creates a context runner with the given configuration, above the defaults v2 and a local store.
+     * Creates a context runner with the given configuration, above a local store.
      *
      * @param variables the environment variables, each in the form {@code NAME=value}
      */
     static ApplicationContextRunner application(String yaml, String... variables) {
-        Map<String, Object> base = Map.of("coordination.defaults", "v2", "coordination.store", "local");
+        Map<String, Object> base = Map.of("coordination.store", "local");
         return configuredOnlyBy(yaml, variables)
                 .withInitializer(context ->
                         context.getEnvironment().getPropertySources().addLast(new MapPropertySource("base", base)));
     }
 
-    /** Creates a context runner that has no other properties, and so has the defaults v1 unless these select v2. */
+    /** Creates a context runner that has no other properties. */
     static ApplicationContextRunner configuredOnlyBy(String yaml, String... variables) {
         Map<String, Object> environment = new LinkedHashMap<>();
         for (String variable : variables) {

@@ -71,8 +71,8 @@ class CoordinationAutoConfigurationTests {
     private final ApplicationContextRunner contextRunner = withoutStore.withPropertyValues("coordination.store=local");
 
     @Test
-    void locksWorkWithoutConfiguration() {
-        withoutStore.withPropertyValues("coordination.defaults=v1").run(context -> {
+    void localStoreNeedsNoOtherSetting() {
+        withoutStore.withPropertyValues("coordination.store=local").run(context -> {
             DistributedLockManager locks = context.getBean(DistributedLockManager.class);
             try (Lease lease = locks.acquire(SEAT)) {
                 assertThat(lease.token().value()).isPositive();
@@ -169,7 +169,9 @@ class CoordinationAutoConfigurationTests {
                                 Duration.ofSeconds(5),
                                 OnLost.INTERRUPT,
                                 false,
-                                Duration.ofSeconds(2))));
+                                Duration.ofSeconds(2),
+                                1,
+                                false)));
     }
 
     @Test
@@ -303,16 +305,6 @@ class CoordinationAutoConfigurationTests {
             assertThat(context.getBean("one", RecordingStore.class).requested).isEmpty();
             assertThat(context.getBean("two", RecordingStore.class).requested).containsExactly(SEAT);
         });
-    }
-
-    @Test
-    void defaultStoreOfV1WarnsOnceAboutSingleJvmScope(CapturedOutput output) {
-        withoutStore
-                .withPropertyValues("coordination.defaults=v1")
-                .run(context -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
-                        .singleElement()
-                        .asString()
-                        .contains("limited to this JVM", "coordination.store=local"));
     }
 
     @Test

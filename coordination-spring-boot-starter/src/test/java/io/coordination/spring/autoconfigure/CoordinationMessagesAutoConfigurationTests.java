@@ -28,8 +28,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -74,10 +72,9 @@ class CoordinationMessagesAutoConfigurationTests {
 
     record Chat(VectorClockManager<String> clocks) {}
 
-    @ParameterizedTest
-    @ValueSource(strings = {"v1", "v2"})
-    void vectorClockManagerIsLazy(String defaults) {
-        contextRunner.withPropertyValues("coordination.defaults=" + defaults).run(context -> {
+    @Test
+    void vectorClockManagerIsLazy() {
+        contextRunner.run(context -> {
             assertThat(context).hasSingleBean(VectorClockManager.class);
             assertThat(context.getBeanFactory().containsSingleton("coordinationVectorClockManager"))
                     .isFalse();
@@ -137,9 +134,9 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void likelyMisconfigurationsAreLoggedOnce(CapturedOutput output) {
+    void missingLinksAreLoggedOnce(CapturedOutput output) {
         contextRunner
-                .withPropertyValues("coordination.store=jdbc", "coordination.strict-types=false")
+                .withPropertyValues("coordination.store=jdbc")
                 .withBean(LeaseStore.class, () -> new LocalLeaseStore(new SystemTimeSource()))
                 .withBean(
                         "placed",
@@ -153,8 +150,7 @@ class CoordinationMessagesAutoConfigurationTests {
                                 .withName("paid"))
                 .run(context -> assertThat(output)
                         .containsOnlyOnce("Messages reach only this instance")
-                        .containsOnlyOnce("Listeners of the topic \"orders\" declare the types ["
-                                + OrderPaid.class.getName() + ", " + OrderPlaced.class.getName() + "]"));
+                        .doesNotContain("cannot be distinguished"));
     }
 
     record OrderPlaced(int amount) {}

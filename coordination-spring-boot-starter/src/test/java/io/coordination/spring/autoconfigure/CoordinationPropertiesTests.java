@@ -32,18 +32,16 @@ class CoordinationPropertiesTests {
             .withUserConfiguration(Application.class);
 
     @Test
-    void defaultsV1MatchCoreLockOptions() {
-        withBoundProperties(
-                properties -> {
-                    assertThat(properties.nodeId()).isNull();
-                    assertThat(properties.locks().options()).isEqualTo(LockOptions.defaults());
-                    assertThat(properties.locks().whenBusy()).isEqualTo(WhenBusy.FAIL);
-                    assertThat(properties.locks().names()).isEmpty();
-                    assertThat(properties.jdbc().fenceTable()).isEqualTo("coordination_fence");
-                    assertThat(properties.jdbc().inboxTable()).isEqualTo("coordination_inbox");
-                    assertThat(properties.jdbc().initializeSchema()).isEqualTo(SchemaInitialization.EMBEDDED);
-                },
-                "coordination.defaults=v1");
+    void defaultsMatchCoreLockOptions() {
+        withBoundProperties(properties -> {
+            assertThat(properties.nodeId()).isNull();
+            assertThat(properties.locks().options()).isEqualTo(LockOptions.defaults());
+            assertThat(properties.locks().whenBusy()).isEqualTo(WhenBusy.FAIL);
+            assertThat(properties.locks().names()).isEmpty();
+            assertThat(properties.jdbc().fenceTable()).isEqualTo("coordination_fence");
+            assertThat(properties.jdbc().inboxTable()).isEqualTo("coordination_inbox");
+            assertThat(properties.jdbc().initializeSchema()).isEqualTo(SchemaInitialization.EMBEDDED);
+        });
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
@@ -10,7 +11,6 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
-import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.spring.method.SubscriberRegistry;
@@ -45,7 +45,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoC
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -241,42 +240,27 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void missingTablesAreLoggedAndListenersUseOutboxOnly(CapturedOutput output) {
+    void missingTablesFailTheStart() {
         createPreviousReleaseTables();
-        adminJdbc.execute(
-                "create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
-        ApplicationContextRunner restrictedRunner = contextRunner.withPropertyValues(
-                "spring.datasource.url=" + url.substring(0, url.indexOf(';')),
-                "spring.datasource.username=shop",
-                "spring.datasource.password=shop",
-                "coordination.jdbc.initialize-schema=never",
-                "coordination.jdbc.require-tables=false");
 
-        restrictedRunner.withBean(Mails.class).run(applicationContext -> {
-            publishUntilHandled(applicationContext, "order");
-            assertThat(applicationContext.getBean(Mails.class).mailed).containsExactly("order");
-            assertThat(applicationContext.getBean(DurableListeners.class).backlogs())
-                    .isEmpty();
-        });
-
-        assertThat(output).containsOnlyOnce("R__coordination_tables.sql");
-        restrictedRunner
-                .withBean(ShippingListener.class)
-                .run(applicationContext ->
-                        assertThat(applicationContext).getFailure().hasMessageContaining("R__coordination_tables.sql"));
+        contextRunner
+                .withPropertyValues("coordination.jdbc.initialize-schema=never")
+                .withBean(Mails.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("R__coordination_tables.sql"));
     }
 
     @Test
-    void failingSchemaScriptDoesNotPreventStartup(CapturedOutput output) {
+    void failingSchemaScriptFailsTheStart() {
         String nameTooLongForSuffix = "o".repeat(62);
-        instances.start(
-                "MARIADB",
-                List.of(Application.class),
-                DURABLE_TOPIC_ARGUMENT,
-                "--coordination.jdbc.require-tables=false",
-                "--coordination.jdbc.outbox-table=" + nameTooLongForSuffix);
-
-        assertThat(output).contains("R__coordination_tables.sql");
+        assertThatThrownBy(() -> instances.start(
+                        "MARIADB",
+                        List.of(Application.class),
+                        DURABLE_TOPIC_ARGUMENT,
+                        "--coordination.jdbc.outbox-table=" + nameTooLongForSuffix))
+                .hasStackTraceContaining("R__coordination_tables.sql");
     }
 
     @ParameterizedTest
@@ -284,8 +268,7 @@ class DurableTopicsAutoConfigurationTests {
     void messagesAreDeliveredOnceIfDatabaseStartsLate(boolean hasTables) {
         createPreviousReleaseTables();
         if (hasTables) {
-            new ResourceDatabasePopulator(new ClassPathResource(JdbcDurableStore.SCRIPT))
-                    .execute(adminJdbc.getDataSource());
+            createCurrentTables();
         }
         AtomicBoolean isUp = new AtomicBoolean();
         DataSource initiallyUnavailable = new AbstractDataSource() {
@@ -306,9 +289,15 @@ class DurableTopicsAutoConfigurationTests {
         contextRunner
                 .withBean(DataSource.class, () -> initiallyUnavailable)
                 .withBean(Mails.class)
-                .withPropertyValues("coordination.jdbc.initialize-schema=never")
+                .withPropertyValues("spring.application.name=shop", "coordination.jdbc.initialize-schema=never")
                 .run(applicationContext -> {
                     isUp.set(true);
+                    if (!hasTables) {
+                        assertThatThrownBy(
+                                        () -> synchronizer(applicationContext).publish("sales", "refused"))
+                                .hasMessageContaining("Durable topics need their tables");
+                        createCurrentTables();
+                    }
                     publishUntilHandled(applicationContext, "first");
                     publishUntilHandled(applicationContext, "second");
 
@@ -378,6 +367,11 @@ class DurableTopicsAutoConfigurationTests {
         assertThat(Stream.of(first, second)
                         .flatMap(instance -> instance.getBean(ShippingListener.class).shipped.stream()))
                 .containsExactlyInAnyOrderElementsOf(orders);
+    }
+
+    private void createCurrentTables() {
+        new ResourceDatabasePopulator(new ClassPathResource("io/coordination/jdbc/h2/R__coordination_tables.sql"))
+                .execute(adminJdbc.getDataSource());
     }
 
     private void createPreviousReleaseTables() {

@@ -7,7 +7,6 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageId;
-import io.coordination.causal.Outbox;
 import io.coordination.causal.PublishOptions;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -90,15 +89,6 @@ class JdbcOutboxAutoConfigurationTests {
                         assertThat(outbox.value()).isZero();
                     });
                 });
-    }
-
-    @Test
-    void outboxIsNotCreatedWithoutDurableTopic() {
-        embeddedDatabaseRunner
-                .withPropertyValues(
-                        "coordination.messages.topics.sales.publish=after-commit",
-                        "coordination.messages.follow-durable-topics=false")
-                .run(app -> assertThat(app).hasNotFailed().doesNotHaveBean(Outbox.class));
     }
 
     @Test

@@ -31,7 +31,7 @@ class OperationPropertiesTests {
     void defaultsMatchCoreDefaults() {
         withBoundProperties(operations -> {
             assertThat(operations.options()).isEqualTo(OperationOptions.defaults());
-            assertThat(operations.concurrency()).isEqualTo(1);
+            assertThat(operations.concurrency()).isEqualTo(256);
             assertThat(operations.queueCapacity()).isEqualTo(1024);
             assertThat(operations.reservedForCritical()).isNull();
             assertThat(operations.whenFull()).isEqualTo(WhenFull.REJECT);

@@ -17,16 +17,6 @@ class PropertiesPageTests {
                     + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
 
     @Test
-    void defaultsPageComparesEveryImprovedDefault() throws IOException {
-        String page = Files.readString(PAGE.resolveSibling("defaults.md"));
-
-        assertThat(page.lines()
-                        .filter(line -> line.startsWith("| `coordination."))
-                        .map(row -> row.replaceFirst("[^|]*\\|$", "")))
-                .containsExactlyInAnyOrderElementsOf(new PropertiesPage(new ConfigurationMetadata()).defaultsRows());
-    }
-
-    @Test
     void pageMatchesConfigurationMetadata() throws IOException {
         String text = new PropertiesPage(new ConfigurationMetadata()).text();
         if ("write".equals(System.getProperty("properties.page"))) {

@@ -71,6 +71,7 @@ class StoreConnectionsTests {
     private final ThreadLocal<String> tenant = new InheritableThreadLocal<>();
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withPropertyValues(
+                    "spring.application.name=shop",
                     "coordination.store=jdbc",
                     "coordination.peers.enabled=false",
                     "coordination.jdbc.initialize-schema=always")

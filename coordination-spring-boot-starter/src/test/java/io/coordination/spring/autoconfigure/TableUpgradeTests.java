@@ -2,6 +2,8 @@ package io.coordination.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.jdbc.JobDatabases;
@@ -41,8 +43,6 @@ class TableUpgradeTests {
     private static final List<TableChange> CHANGES = List.of(
             new TableChange("9.9", "coordination_job", "of_another_script", "bigint"),
             new TableChange("9.9", "coordination_fence", "note", "varchar(8) default 'none' not null"));
-
-    private static final String FAILED = "could not be updated";
 
     private static void initialize(DataSource database, String table, List<TableChange> changes) {
         new TableInitializer(BorrowedConnections.ofCaller(database), () -> {}, changes)
@@ -89,7 +89,6 @@ class TableUpgradeTests {
                     .filteredOn(line -> line.contains("Updated a table") && line.contains(" " + table + " "))
                     .hasSize(1);
         }
-        assertThat(output).doesNotContain(FAILED);
     }
 
     @ParameterizedTest
@@ -108,7 +107,7 @@ class TableUpgradeTests {
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL"})
-    void busyTableIsChangedByALaterStart(String server, CapturedOutput output) throws SQLException {
+    void busyTableIsChangedByALaterStart(String server) throws SQLException {
         DataSource database = withReleasedTable(server, "busy_fence");
         try (Connection running = database.getConnection();
                 Connection starting = database.getConnection()) {
@@ -118,18 +117,17 @@ class TableUpgradeTests {
             JdbcTemplate transaction = new JdbcTemplate(new SingleConnectionDataSource(running, true));
             transaction.update("update busy_fence set token = 8");
 
-            initialize(startingInstance, "busy_fence", CHANGES);
-            assertThat(output)
-                    .containsOnlyOnce("The table busy_fence " + FAILED)
-                    .contains("run this yourself: alter table busy_fence add column note");
+            assertThatThrownBy(() -> initialize(startingInstance, "busy_fence", CHANGES))
+                    .hasMessageContaining("run this yourself: alter table busy_fence add column note");
 
             running.commit();
             initialize(startingInstance, "busy_fence", CHANGES);
             assertThat(notes(database, "busy_fence")).containsExactly("none");
 
             transaction.update("update busy_fence set token = 9");
-            initialize(startingInstance, "busy_fence", CHANGES);
-            assertThat(output).as("A table that is up to date needs no lock").containsOnlyOnce(FAILED);
+            assertThatNoException()
+                    .as("A table that is up to date needs no lock")
+                    .isThrownBy(() -> initialize(startingInstance, "busy_fence", CHANGES));
         }
     }
 

@@ -101,17 +101,15 @@ class TypedValuesTests {
     }
 
     @Test
-    void emptyStoreLogsSameWarningAsMissingStore(CapturedOutput output) {
-        configuredOnlyBy("coordination.store:")
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(output).contains("Coordination is limited to this JVM");
+    void emptyStoreSelectsTheDefault() {
+        assertThat(boundProperties(configuredOnlyBy("coordination.store:")).store())
+                .isEqualTo(CoordinationProperties.Store.AUTO);
     }
 
     @Test
     void emptyStoreWithMemberListUsesPeers() {
         configuredOnlyBy(
-                        "coordination: {defaults: v2, node-id: a, peers: {members.a: 'ws://127.0.0.1:1', port: 0, address: 127.0.0.1}}",
+                        "coordination: { node-id: a, peers: {members.a: 'ws://127.0.0.1:1', port: 0, address: 127.0.0.1}}",
                         "COORDINATION_STORE=",
                         "COORDINATION_PEERS_SECRET=a secret for tests only")
                 .withConfiguration(AutoConfigurations.of(CoordinationPeersAutoConfiguration.class))
@@ -205,13 +203,12 @@ class TypedValuesTests {
                 .contains("lease = \"1m30\" is not a duration. Write it as 30s, ");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"jdbc", "jobs", "locks", "messages", "operations"})
-    void valueOfASectionWithDefaultsLogsAWarning(String section, CapturedOutput output) {
-        application("coordination." + section + ": false")
+    @Test
+    void valueOfASectionWithPropertiesLogsAWarning(CapturedOutput output) {
+        application("coordination.locks: false", "COORDINATION_LOCKS_LEASE=5s")
                 .run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(output).containsOnlyOnce("coordination." + section + " is a section, so its value is ignored.");
+        assertThat(output).containsOnlyOnce("coordination.locks is a section, so its value is ignored.");
     }
 
     @Test

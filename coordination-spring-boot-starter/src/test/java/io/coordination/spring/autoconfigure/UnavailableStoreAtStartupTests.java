@@ -43,6 +43,7 @@ class UnavailableStoreAtStartupTests {
 
     private final int port = FreePort.find();
     private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("spring.application.name=shop")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
                     JdbcLocksAutoConfiguration.class,

@@ -113,16 +113,6 @@ class JobSchedulerTests {
         }
     }
 
-    @Test
-    void jobUsesConfigurerExecutorWithLazyInitialization() {
-        JobInstance instance = instances.start(
-                "LOCAL",
-                List.of(CustomExecutorConfigurer.class, Jobs.class),
-                "spring.main.lazy-initialization=true",
-                "coordination.jobs.own-threads=false");
-        assertRunsOn("usual", "own", instance);
-    }
-
     static class Nightly extends RecordingBean {
 
         @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")

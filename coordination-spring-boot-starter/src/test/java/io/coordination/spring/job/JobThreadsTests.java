@@ -51,12 +51,23 @@ class JobThreadsTests {
         }
     }
 
-    private JobInstance startExport(String defaults) {
-        JobInstance instance = instances.start(
-                "LOCAL",
-                List.of(Jobs.class),
-                "spring.task.scheduling.pool.size=1",
-                "coordination.defaults=" + defaults);
+    static class JobsOnOneThread extends RecordingBean {
+
+        @Scheduled(cron = NEVER, scheduler = "taskScheduler")
+        @SchedulerLock(name = "export")
+        public void export() throws Exception {
+            recorder.recordAndWait("export");
+        }
+
+        @Scheduled(fixedRate = 100, scheduler = "taskScheduler")
+        @SchedulerLock(name = "reminders")
+        public void remind() {
+            recorder.record("reminders");
+        }
+    }
+
+    private JobInstance startExport(Class<?> jobs) {
+        JobInstance instance = instances.start("LOCAL", List.of(jobs), "spring.task.scheduling.pool.size=1");
         runs.awaitRuns("reminders", 1);
         instance.jobs().runNow("export");
         runs.awaitRuns("export", 1);
@@ -65,7 +76,7 @@ class JobThreadsTests {
 
     @Test
     void ticksWithoutThreadAreRecorded(CapturedOutput output) {
-        JobInstance instance = startExport("v1");
+        JobInstance instance = startExport(JobsOnOneThread.class);
         List<JobRun.SkipReason> reasons = new CopyOnWriteArrayList<>();
         instance.bean(JobRegistry.class).addSkipListener((job, skip) -> reasons.add(skip.reason()));
         instance.bean(JobScheduler.class)
@@ -81,8 +92,8 @@ class JobThreadsTests {
     }
 
     @Test
-    void jobsHaveOwnThreadsAndNoMaximumHoldWithNewDefaults() {
-        JobInstance instance = startExport("v2");
+    void jobsHaveOwnThreadsAndNoMaximumHold() {
+        JobInstance instance = startExport(Jobs.class);
 
         runs.awaitMoreRuns("reminders", 3);
         runs.release("export");

@@ -28,7 +28,7 @@ class JobValidationTests {
         public void manyRetries() {}
 
         @Scheduled(cron = RecordingBean.NEVER)
-        @SchedulerLock(catchUp = -1)
+        @SchedulerLock(catchUp = -2)
         public void negativeCatchUp() {}
 
         @SchedulerLock(catchUp = 1)
@@ -49,7 +49,7 @@ class JobValidationTests {
                 .isInstanceOf(InvalidAnnotationException.class)
                 .hasMessageContainingAll(
                         "manyRetries(): retriesAfterCrash must be from 0 to 100, but was 101.",
-                        "negativeCatchUp(): catchUp must be from 0 to 1000, but was -1.",
+                        "negativeCatchUp(): catchUp must be from 0 to 1000, but was -2.",
                         "unscheduled(): retriesAfterCrash and catchUp need a schedule.",
                         "unknownArgument()")
                 .hasMessageNotContaining("atTheLimits");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.WhenBusy;
-import io.coordination.job.HoldLimits;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.OnLost;
 import io.coordination.spring.settings.VariableNames;
@@ -19,64 +18,54 @@ class LockSettingsTests {
     private static final Duration THREE_SECONDS = Duration.ofSeconds(3);
 
     @Test
-    void tenMinutesEndARunUnlessTheyAreOnlyTheDefault() {
-        LockOptions options = LockOptions.defaults();
-        Duration tenMinutes = options.maximumHold();
-        LockSettings hold = new LockSettings(null, null, null, null, tenMinutes, null, null, null, null, null);
-        ConfiguredLocks byName = new ConfiguredLocks(hold, Map.of("named", hold));
-        ConfiguredLocks forJobs = new ConfiguredLocks(hold, Map.of(), VariableNames.NONE, tenMinutes);
-        HoldLimits ending = new HoldLimits(Duration.ZERO, tenMinutes, true);
-
-        assertThat(byName.jobLimits("annotated", hold, options)).isEqualTo(ending);
-        assertThat(byName.jobLimits("named")).isEqualTo(ending);
-        assertThat(forJobs.jobLimits("other")).isEqualTo(ending);
-        assertThat(byName.jobLimits(
-                        "other", LockSettings.NONE, options.withRenew(false).withLease(tenMinutes)))
-                .isEqualTo(ending);
-        assertThat(byName.jobLimits("other")).isEqualTo(new HoldLimits(Duration.ZERO, tenMinutes, false));
-    }
-
-    @Test
-    void unsetValuesUseTheDefaults() {
-        assertThat(LockSettings.NONE.withDefaults(LockOptions.defaults())).isEqualTo(LockOptions.defaults());
-    }
-
-    @Test
     void namedPropertiesOverrideAnnotationAndGlobalSettings() {
-        ConfiguredLocks configured =
-                new ConfiguredLocks(allSettings(ONE_SECOND), Map.of("named", lease(THREE_SECONDS)));
-        assertThat(configured.resolveSettings("named", allSettings(TWO_SECONDS)).lease())
+        ConfiguredLocks configured = new ConfiguredLocks(
+                allSettings(ONE_SECOND),
+                Map.of("named", lease(THREE_SECONDS)),
+                VariableNames.NONE,
+                LockOptions.LONGEST);
+        assertThat(configured
+                        .resolveSettings("named", allSettings(TWO_SECONDS))
+                        .options()
+                        .lease())
                 .isEqualTo(THREE_SECONDS);
-        assertThat(configured.resolveSettings("named", allSettings(TWO_SECONDS)).maximumHold())
+        assertThat(configured
+                        .resolveSettings("named", allSettings(TWO_SECONDS))
+                        .options()
+                        .maximumHold())
                 .isEqualTo(TWO_SECONDS);
-        assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).lease())
+        assertThat(configured
+                        .resolveSettings("other", lease(TWO_SECONDS))
+                        .options()
+                        .lease())
                 .isEqualTo(TWO_SECONDS);
-        assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).maximumHold())
+        assertThat(configured
+                        .resolveSettings("other", lease(TWO_SECONDS))
+                        .options()
+                        .maximumHold())
                 .isEqualTo(ONE_SECOND);
         assertThat(configured.resolveSettings("other", LockSettings.NONE)).isEqualTo(allSettings(ONE_SECOND));
     }
 
     @Test
     void retrySettingsOverrideInheritedWaitTimeout() {
-        LockSettings withWait = new LockSettings(null, THREE_SECONDS, null, null, null, null, null, null, null, null);
-        LockSettings withRetries = new LockSettings(null, null, null, 5, null, null, null, null, null, null);
-        LockSettings withInterval = new LockSettings(null, null, ONE_SECOND, null, null, null, null, null, null, null);
-        assertThat(withRetries.withDefaults(withWait).waitAtMost()).isNull();
-        assertThat(withInterval.withDefaults(withWait).waitAtMost()).isNull();
-        assertThat(LockSettings.NONE.withDefaults(withWait).waitAtMost()).isEqualTo(THREE_SECONDS);
-        assertThat(withWait.withDefaults(withRetries).waitAtMost()).isEqualTo(THREE_SECONDS);
-        assertThat(withRetries
-                        .withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS))
-                        .waitAtMost())
-                .isNull();
+        LockSettings withWait =
+                LockSettings.of(null, THREE_SECONDS, null, null, null, null, null, null, null, null, null, null);
+        LockSettings withRetries = LockSettings.of(null, null, null, 5, null, null, null, null, null, null, null, null);
+        LockSettings withInterval =
+                LockSettings.of(null, null, ONE_SECOND, null, null, null, null, null, null, null, null, null);
+        assertThat(withRetries.orElse(withWait).options().waitAtMost()).isNull();
+        assertThat(withInterval.orElse(withWait).options().waitAtMost()).isNull();
+        assertThat(LockSettings.NONE.orElse(withWait).options().waitAtMost()).isEqualTo(THREE_SECONDS);
+        assertThat(withWait.orElse(withRetries).options().waitAtMost()).isEqualTo(THREE_SECONDS);
     }
 
     private static LockSettings lease(Duration lease) {
-        return new LockSettings(lease, null, null, null, null, null, null, null, null, null);
+        return LockSettings.of(lease, null, null, null, null, null, null, null, null, null, null, null);
     }
 
     private static LockSettings allSettings(Duration duration) {
-        return new LockSettings(
+        return LockSettings.of(
                 duration,
                 duration,
                 duration,
@@ -86,6 +75,8 @@ class LockSettingsTests {
                 false,
                 duration,
                 WhenBusy.SKIP,
-                OnStoreFailure.SKIP);
+                OnStoreFailure.SKIP,
+                null,
+                null);
     }
 }

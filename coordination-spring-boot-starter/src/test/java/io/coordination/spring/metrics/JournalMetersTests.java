@@ -13,6 +13,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.autoconfigure.EnableStarter;
 import io.coordination.test.VirtualTime;
+import io.coordination.work.internal.WorkContext;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -67,7 +68,9 @@ class JournalMetersTests {
                 List::of,
                 Workers.onDemand("recovery"),
                 time,
-                time));
+                time,
+                WorkContext.NONE,
+                lock -> false));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -242,6 +242,7 @@ class ObservedOperationsTests {
     private AtomicOperationExecutor operations(@Nullable OperationObservationConvention convention) {
         observations.observationConfig().observationHandler(recordingHandler);
         AtomicOperationExecutor operations = new OperationExecutorBuilder()
+                .concurrency(1)
                 .observer(meters)
                 .surroundings(new ObservedOperations(
                         "box", OperationOptions.defaults(), () -> observations, convention, meters))

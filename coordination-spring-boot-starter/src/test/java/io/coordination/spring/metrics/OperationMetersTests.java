@@ -41,6 +41,7 @@ class OperationMetersTests {
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final OperationMeters meters = new OperationMeters("box");
     private final AtomicOperationExecutor operations = new OperationExecutorBuilder()
+            .concurrency(1)
             .name("box")
             .queueCapacity(2)
             .reservedForCritical(0)

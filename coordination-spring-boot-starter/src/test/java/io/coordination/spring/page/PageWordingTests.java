@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -38,12 +37,11 @@ class PageWordingTests {
         public void charge(String key) {}
     }
 
-    private static ConfigurableApplicationContext start(String defaults) {
+    private static ConfigurableApplicationContext start() {
         return new SpringApplicationBuilder(Application.class)
                 .run(
                         "--server.address=127.0.0.1",
                         "--server.port=0",
-                        "--coordination.defaults=" + defaults,
                         "--management.endpoint.health.show-details=always",
                         "--management.endpoints.web.exposure.include=health,coordinationpage");
     }
@@ -61,21 +59,8 @@ class PageWordingTests {
     }
 
     @Test
-    void forgottenDefaultsAreAProblem(CapturedOutput output) throws Exception {
-        try (ConfigurableApplicationContext app = start("")) {
-            assertThat(output.getAll().lines().filter(line -> line.contains("coordination.defaults=v2")))
-                    .singleElement()
-                    .asString()
-                    .contains("WARN")
-                    .doesNotContain("store=jdbc");
-            assertThat(get(app, "health/coordination")).contains("\"status\":\"UP\"", "coordination.defaults=v2");
-            assertThat(get(app, "coordinationpage")).contains("coordination.defaults=v2");
-        }
-    }
-
-    @Test
     void repeatedCallsAndAsynchronousWaitersAreNamedAsSuch() throws Exception {
-        try (ConfigurableApplicationContext app = start("v2")) {
+        try (ConfigurableApplicationContext app = start()) {
             app.getBean(Checkout.class).charge("piano");
             app.getBean(Checkout.class).charge("piano");
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
@@ -88,7 +73,6 @@ class PageWordingTests {
                         .containsOnlyOnce("\"repeated\"")
                         .contains("asynchronous"));
             });
-            assertThat(get(app, "health/coordination")).doesNotContain("coordination.defaults");
         }
     }
 }

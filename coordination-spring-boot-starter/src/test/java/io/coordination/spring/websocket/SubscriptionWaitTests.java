@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.ProcessId;
 import io.coordination.channel.Contact;
 import io.coordination.channel.Destination;
+import io.coordination.channel.Encryption;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
 import io.coordination.channel.Secret;
 import io.coordination.test.InMemoryNetwork;
 import io.coordination.test.VirtualTime;
+import io.coordination.tls.ProcessKey;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -77,9 +80,13 @@ class SubscriptionWaitTests {
     }
 
     @Test
-    void killedInstanceIsReportedOnceOnTimeout(CapturedOutput output) {
+    void killedInstanceIsReportedOnceOnTimeout(CapturedOutput output) throws GeneralSecurityException {
         PeerChannel channel = discoveringChannel();
-        channel.discovered(List.of(new Contact(REMOTE_PROCESS, List.of(InMemoryNetwork.address("b")), SECRET)));
+        channel.discovered(List.of(new Contact(
+                REMOTE_PROCESS,
+                List.of(InMemoryNetwork.address("b")),
+                SECRET,
+                new Encryption.Tls(new ProcessKey().forPeer("unknown", null)))));
         awaitSubscriptions(channel).await();
         assertThat(output).containsOnlyOnce(WARNING + "[b]");
     }

@@ -37,7 +37,8 @@ record FailFastInvocationHandler(DistributedLockManager locks, CompetingLeaseSto
             if (arguments.length > 1
                     && arguments[0] instanceof Resource resource
                     && arguments[1] instanceof LockOptions options
-                    && leaseStore.isWaitFutile(resource, options.permits())) {
+                    && leaseStore.isWaitFutile(
+                            resource, options.orElse(locks.optionsFor(resource)).permits())) {
                 arguments[1] = options.withWaitAtMost(Duration.ZERO);
             }
         }

@@ -321,7 +321,8 @@ class PublishingTests {
         for (String node : List.of("one", "two", "three")) {
             Instance instance = cluster.create(node, builder -> builder);
             instance.subscribe(
-                    Subscriber.of("placed", String.class, message -> instance.publish("reserved", message.payload())));
+                    Subscriber.of("placed", String.class, message -> instance.publish("reserved", message.payload()))
+                            .withOptions(SubscriberOptions.defaults().withAttempts(5)));
             instance.subscribe(Subscriber.of("reserved", String.class, message -> {}));
             instance.start();
             instances.add(instance);

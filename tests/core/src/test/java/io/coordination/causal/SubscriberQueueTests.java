@@ -10,6 +10,7 @@ import io.coordination.causal.internal.Messaging;
 import io.coordination.channel.Body;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemTimeSource;
+import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ class SubscriberQueueTests {
                         }
                     },
                     new RefusalFactory(observers),
-                    Messaging.lenient()),
+                    new Messaging(WorkContext.NONE, false)),
             letter -> {},
             null,
             observers,

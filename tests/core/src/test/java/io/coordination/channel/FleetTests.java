@@ -81,7 +81,7 @@ class FleetTests {
 
     private void announce() {
         List<Contact> contacts = running.keySet().stream()
-                .map(node -> new Contact(new ProcessId(node, 1), List.of(network.address(node)), SECRET))
+                .map(node -> TlsContacts.of(node, network.address(node)))
                 .toList();
         running.forEach((node, channel) -> channel.discovered(contacts.stream()
                 .filter(contact -> !contact.process().nodeId().equals(node))

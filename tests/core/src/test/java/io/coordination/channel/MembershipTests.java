@@ -71,8 +71,7 @@ class MembershipTests {
                 .discovering(() -> {})
                 .build();
         a.start();
-        Contact absentContact =
-                new Contact(new ProcessId("b", 1), List.of(network.address("b")), Secret.of("a secret for tests only"));
+        Contact absentContact = TlsContacts.of("b", network.address("b"));
 
         network.await("an attempt to dial", () -> {
             a.discovered(List.of(absentContact));
@@ -86,10 +85,7 @@ class MembershipTests {
         membership.onDiscovered(
                 IntStream.range(10, 30)
                         .filter(number -> number != 25)
-                        .mapToObj(number -> new Contact(
-                                new ProcessId("node-" + number, 1),
-                                List.of(network.address("node-" + number)),
-                                Secret.of("a secret for tests only")))
+                        .mapToObj(number -> TlsContacts.of("node-" + number, network.address("node-" + number)))
                         .toList(),
                 new Moment(0, 0));
 

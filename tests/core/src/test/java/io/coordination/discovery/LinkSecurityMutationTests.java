@@ -29,14 +29,7 @@ class LinkSecurityMutationTests {
                                 loadClass("tls.PinnedKeyTrustManager"),
                                 "!fingerprintOf(chain[0].getPublicKey()).equals(fingerprint)",
                                 "false"),
-                        tests -> tests.storeReaderCannotImpersonateInstance(true)),
-                mutation(
-                        "an impostor",
-                        Mutant.of(
-                                loadClass("channel.Handshake"),
-                                "contact.encryption() instanceof Encryption.Tls tls",
-                                "$0 && role == Role.DIALER"),
-                        tests -> tests.storeReaderCannotImpersonateInstance(false)),
+                        LinkSecurityTests::storeReaderCannotImpersonateInstance),
                 mutation(
                         "a forged frame",
                         Mutant.of(loadClass("channel.TlsCipher"), "when !hasDecryptedData", ""),

@@ -184,9 +184,8 @@ class LinkSecurityTests {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void storeReaderCannotImpersonateInstance(boolean triesTls) throws GeneralSecurityException {
+    @Test
+    void storeReaderCannotImpersonateInstance() throws GeneralSecurityException {
         SimulatedInstance a = cluster.start("a");
         SimulatedInstance b = cluster.start("b");
         cluster.advance(1_000);
@@ -195,9 +194,7 @@ class LinkSecurityTests {
         String fingerprintOfA = detailsOf(a).fingerprint();
         Secret publiclyKnownSecret = Secret.of(
                 Stream.of(fingerprintOfA, detailsOf(b).fingerprint()).sorted().collect(Collectors.joining(" ")) + " ");
-        Encryption encryption = triesTls
-                ? new Encryption.Tls(new ProcessKey().forPeer(fingerprintOfA, null))
-                : new Encryption.SharedSecret();
+        Encryption encryption = new Encryption.Tls(new ProcessKey().forPeer(fingerprintOfA, null));
 
         long opened = a.discovery.channel().counts().opened();
         PeerChannel impostor = startChannel(b.self);
@@ -207,7 +204,7 @@ class LinkSecurityTests {
         cluster.advance(2_000);
 
         assertThat(a.discovery.channel().counts().opened()).as("an impostor").isEqualTo(opened);
-        assertThat(impostor.members().get(0).problem()).containsAnyOf("TLS handshake failed", "secret");
+        assertThat(impostor.members().get(0).problem()).contains("TLS handshake failed");
     }
 
     @Test
@@ -218,22 +215,6 @@ class LinkSecurityTests {
         cluster.advance(2_000);
 
         assertThat(a.members().get(0).problem()).contains("release 0.2", "Update one release at a time");
-    }
-
-    @Test
-    void contactWithLegacyEncryptionIsRefused() {
-        ProcessId first = new ProcessId("a", 1);
-        ProcessId second = new ProcessId("b", 1);
-        Encryption legacy = new Encryption.Legacy(true);
-        PeerChannel a = startChannel(first);
-        PeerChannel b = startChannel(second);
-
-        a.discovered(List.of(new Contact(second, List.of(InMemoryNetwork.address("b")), Secret.of(SECRET), legacy)));
-        b.discovered(List.of(new Contact(first, List.of(InMemoryNetwork.address("a")), Secret.of(SECRET), legacy)));
-        cluster.advance(2_000);
-
-        assertThat(a.counts().opened()).isZero();
-        assertThat(a.members().get(0).problem()).contains("release 0.2");
     }
 
     @ParameterizedTest
@@ -248,9 +229,9 @@ class LinkSecurityTests {
     void instanceWithSecretLinksOnlyToInstancesWithSameSecret(
             String otherSecret, boolean isFirewalled, boolean shouldLink) {
         cluster.isFirewalled = isFirewalled;
-        cluster.security = new LinkSecurity(SECRET, null, null);
+        cluster.security = new LinkSecurity(SECRET, null);
         SimulatedInstance instanceWithSecret = cluster.start("b");
-        cluster.security = new LinkSecurity(otherSecret, null, null);
+        cluster.security = new LinkSecurity(otherSecret, null);
         cluster.start("a");
         cluster.start("c");
 

@@ -77,9 +77,7 @@ class ManyListenersTests {
     private final Random random = new Random(0);
     private boolean areListenersFailing;
 
-    ManyListenersTests() {
-        shop.hasStrictTypes = true;
-    }
+    ManyListenersTests() {}
 
     private Instance start(String node, List<Listener> listeners) {
         return shop.start(

@@ -23,7 +23,6 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.runtime.Observers;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.Scheduler;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -40,7 +39,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,9 +81,6 @@ final class SimulatedShop {
     /** The methods of the tables that the instances have called, and "thread" for each task of a listener. */
     final List<String> work = new ArrayList<>();
 
-    /** Applies to the instances that start afterwards. */
-    boolean hasStrictTypes;
-
     /** Decides by the name of a method of the tables whether its call fails. */
     Predicate<String> isFailing = method -> false;
 
@@ -101,12 +96,12 @@ final class SimulatedShop {
 
     /** Starts another version of the application, which reads payloads in its own way. */
     Instance start(String node, PayloadCodec codec, Subscriber<?>... subscribers) {
-        return new Instance(node, codec, Optional::empty, subscribers);
+        return new Instance(node, codec, true, subscribers);
     }
 
-    /** Starts an instance that lacks the tables of the log, and therefore uses only the outbox. */
+    /** Starts an instance that uses only the outbox, as an application with its own {@code Outbox} bean does. */
     Instance startWithoutLog(String node, Subscriber<?>... subscribers) {
-        return new Instance(node, CODEC, () -> Optional.of("The tables are missing."), subscribers);
+        return new Instance(node, CODEC, false, subscribers);
     }
 
     /** Ships an order in the calling thread's transaction. */
@@ -189,14 +184,10 @@ final class SimulatedShop {
         private boolean isPaused;
         private boolean isDead;
 
-        private Instance(
-                String node,
-                PayloadCodec codec,
-                Supplier<Optional<String>> tableProblem,
-                Subscriber<?>... subscribers) {
+        private Instance(String node, PayloadCodec codec, boolean hasLog, Subscriber<?>... subscribers) {
             ProcessId self = new ProcessId(node, ++incarnation);
             Scheduler scheduler = pausableScheduler();
-            Messaging messaging = new Messaging(new TypePolicy(hasStrictTypes), WorkContext.NONE);
+            Messaging messaging = new Messaging(WorkContext.NONE, false);
             DurableContext context = new DurableContext(
                     self,
                     codec,
@@ -206,7 +197,7 @@ final class SimulatedShop {
                             untilDead(Deliveries.class, tables.store.deliveries()),
                             untilDead(DeadLetterStore.class, tables.store.deadLetters()),
                             tables.store.types()),
-                    tableProblem,
+                    Optional::empty,
                     new Observers<>(List.of()),
                     deadLetters::add,
                     call -> {
@@ -227,19 +218,18 @@ final class SimulatedShop {
                     .executor(Runnable::run)
                     .build();
             topics = new DurableTopics(Set.of(TOPIC), tables.outbox, context, null);
-            messages = topics.around(
-                    new SynchronizerBuilder(self, codec)
-                            .messaging(messaging)
-                            .publishing(Map.of(TOPIC, Publishing.DURABLE), tables.transactions)
-                            .outbox(topics.outbox(), locks)
-                            .keepDeadLetters(keptDeadLetters)
-                            .workers(Runnable::run)
-                            .timeSource(time)
-                            .scheduler(scheduler)
-                            // The wait at shutdown would block the only thread
-                            .farewell(Duration.ZERO)
-                            .build(),
-                    keptDeadLetters);
+            CrossInstanceSynchronizer broadcast = new SynchronizerBuilder(self, codec)
+                    .messaging(messaging)
+                    .publishing(Map.of(TOPIC, Publishing.DURABLE), tables.transactions)
+                    .outbox(hasLog ? topics.outbox() : tables.outbox, locks)
+                    .keepDeadLetters(keptDeadLetters)
+                    .workers(Runnable::run)
+                    .timeSource(time)
+                    .scheduler(scheduler)
+                    // The wait at shutdown would block the only thread
+                    .farewell(Duration.ZERO)
+                    .build();
+            messages = hasLog ? topics.around(broadcast, keptDeadLetters) : broadcast;
             Stream.of(subscribers).forEach(messages::subscribe);
             messages.start();
         }

@@ -62,7 +62,7 @@ class SharedLockTests {
     private long lockedUntil = Long.MIN_VALUE;
 
     private void add(JobRegistry instance, JobIdentity job, Schedule schedule, int runMillis, int holdMillis) {
-        HoldLimits hold = new HoldLimits(Duration.ofMillis(holdMillis), Schedule.MAX_INTERVAL, true);
+        HoldLimits hold = new HoldLimits(Duration.ofMillis(holdMillis), Schedule.MAX_INTERVAL);
         Object unused = instance.add(
                 job,
                 jobs.settings,

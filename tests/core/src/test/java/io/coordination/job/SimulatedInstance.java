@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedInstance implements JobStore {
 
-    private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false);
+    private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10));
 
     final Machine machine;
     final JobRegistry registry;

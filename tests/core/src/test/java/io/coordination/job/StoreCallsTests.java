@@ -28,7 +28,7 @@ class StoreCallsTests {
     private static final int INSTANCES = 20;
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final Duration STEP = Duration.ofMillis(200);
-    private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false);
+    private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10));
     private static final Schedule EVERY_MINUTE = new Schedule.Cron(
             "0 * * * * *", time -> time.truncatedTo(ChronoUnit.MINUTES).plus(PERIOD));
 

@@ -40,7 +40,7 @@ final class VirtualJobs {
 
     List<Instant> add(JobRegistry instance, JobIdentity identity, Schedule schedule, Supplier<Duration> duration) {
         List<Instant> ticks = new ArrayList<>();
-        HoldLimits unlimited = new HoldLimits(Duration.ZERO, Schedule.MAX_INTERVAL, true);
+        HoldLimits unlimited = new HoldLimits(Duration.ZERO, Schedule.MAX_INTERVAL);
         Object unused = instance.add(
                 identity,
                 settings,

@@ -9,6 +9,7 @@ import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationExecutorBuilder;
 import io.coordination.operation.WhenDuplicate;
+import io.coordination.work.internal.WorkContext;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
@@ -62,7 +63,9 @@ final class ScriptedInstance extends VirtualProcess {
                 List::of,
                 this::execute,
                 this,
-                this));
+                this,
+                WorkContext.NONE,
+                lock -> false));
         locks = new LockManagerBuilder()
                 .nodeId(node)
                 .store(scenario.lockStore)

@@ -7,6 +7,7 @@ import io.coordination.lock.LockManagerBuilder;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.OperationExecutorBuilder;
 import io.coordination.operation.OperationSurroundings;
+import io.coordination.work.internal.WorkContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -63,7 +64,9 @@ final class SimulatedInstance extends VirtualProcess implements OperationSurroun
                 List::of,
                 this::execute,
                 this,
-                this));
+                this,
+                WorkContext.NONE,
+                lock -> false));
         locks = new LockManagerBuilder()
                 .nodeId("i" + number)
                 .store(walk.lockStore)

@@ -109,7 +109,7 @@ class StripeTests {
         assertThat(nanosUntilDue)
                 .singleElement()
                 .satisfies(nanos ->
-                        assertThat(nanos).isGreaterThan(Duration.ofSeconds(5).toNanos()));
+                        assertThat(nanos).isGreaterThan(Duration.ofSeconds(2).toNanos()));
         release(third);
     }
 

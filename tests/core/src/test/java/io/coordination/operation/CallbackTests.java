@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,7 @@ class CallbackTests {
     /** A pool with one thread per concurrent operation, which is the documented requirement for workers. */
     private final ExecutorService worker = Executors.newFixedThreadPool(1);
 
-    private final OperationsUnderTest ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(worker));
+    private final OperationsUnderTest ops = new OperationsUnderTest(oneSlot().workers(worker));
     private final CountDownLatch release = new CountDownLatch(1);
 
     @AfterEach

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -198,7 +199,7 @@ class CancellationTests {
         AtomicInteger rollbackCount = new AtomicInteger();
         int rounds = (int) resultsCompleted.getCount();
         CyclicBarrier barrier = new CyclicBarrier(2);
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new OperationObserver() {
+        ops = new OperationsUnderTest(oneSlot().observer(new OperationObserver() {
             @Override
             public void settled(OperationReport report) {
                 settled.incrementAndGet();

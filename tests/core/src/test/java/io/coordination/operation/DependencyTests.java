@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -96,7 +97,7 @@ class DependencyTests {
     @Test
     void tenThousandOperationsCanShareADependency() throws Exception {
         int count = 10_000;
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().queueCapacity(2 * count));
+        ops = new OperationsUnderTest(oneSlot().queueCapacity(2 * count));
         ops.occupySlot();
         List<OperationHandle<?>> handles = ops.executor.submitAll(IntStream.range(0, count)
                 .mapToObj(i -> Operation.of("after", context -> i).dependsOn("occupies"))

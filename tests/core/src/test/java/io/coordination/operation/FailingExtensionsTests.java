@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,7 @@ class FailingExtensionsTests {
 
     @Test
     void operationFailsIfWorkerPoolRejectsIt() throws Exception {
-        try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
+        try (AtomicOperationExecutor executor = oneSlot()
                 .workers(task -> {
                     throw new RejectedExecutionException("closed");
                 })
@@ -49,7 +50,7 @@ class FailingExtensionsTests {
 
     @Test
     void rejectionOfLongQueueDoesNotOverflowStack() throws Exception {
-        try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
+        try (AtomicOperationExecutor executor = oneSlot()
                 .queueCapacity(20_000)
                 .workers(task -> {
                     throw new RejectedExecutionException("closed");
@@ -88,7 +89,7 @@ class FailingExtensionsTests {
         };
         AtomicInteger created = new AtomicInteger();
         AtomicInteger notified = new AtomicInteger();
-        try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
+        try (AtomicOperationExecutor executor = oneSlot()
                 .observer(new OperationObserver() {
                     @Override
                     public void settled(OperationReport report) {
@@ -126,7 +127,7 @@ class FailingExtensionsTests {
 
     @Test
     void cancelCallbacksRunOnceEvenIfOneFails() throws Exception {
-        try (AtomicOperationExecutor executor = AtomicOperationExecutor.create()) {
+        try (AtomicOperationExecutor executor = oneSlot().build()) {
             CountDownLatch started = new CountDownLatch(1);
             CompletableFuture<String> first = new CompletableFuture<>();
             CompletableFuture<String> closed = new CompletableFuture<>();
@@ -156,7 +157,7 @@ class FailingExtensionsTests {
 
     @Test
     void stageThatRejectsCallbacksFailsTheOperation() throws Exception {
-        try (AtomicOperationExecutor executor = AtomicOperationExecutor.create()) {
+        try (AtomicOperationExecutor executor = oneSlot().build()) {
             CompletableFuture<String> brokenStage = new CompletableFuture<>() {
                 @Override
                 public CompletableFuture<String> whenComplete(
@@ -178,7 +179,7 @@ class FailingExtensionsTests {
         ExecutorService clockThread = Executors.newSingleThreadExecutor();
         VirtualTime time = new VirtualTime();
         try (AtomicOperationExecutor executor =
-                new OperationExecutorBuilder().timeSource(time).scheduler(time).build()) {
+                oneSlot().timeSource(time).scheduler(time).build()) {
             int timeoutCount = 0;
             for (int round = 0; round < 1_000; round++) {
                 AtomicInteger rollbackCount = new AtomicInteger();

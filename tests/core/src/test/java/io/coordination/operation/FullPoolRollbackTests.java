@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -55,7 +56,7 @@ class FullPoolRollbackTests {
     private final List<String> log = new CopyOnWriteArrayList<>();
 
     /** Ends each pause for the pool at once, so that only the test moves the time. */
-    private final AtomicOperationExecutor executor = new OperationExecutorBuilder()
+    private final AtomicOperationExecutor executor = oneSlot()
             .surroundings((id, operation) -> new Pool())
             .timeSource(time)
             .scheduler(new Scheduler() {

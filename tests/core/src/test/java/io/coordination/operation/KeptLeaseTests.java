@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,7 +44,7 @@ class KeptLeaseTests {
     private final CallersTransaction transaction = new CallersTransaction();
     private final OperationsUnderTest ops = new OperationsUnderTest(
             time,
-            new OperationExecutorBuilder()
+            oneSlot()
                     .locks(locks)
                     .surroundings(transaction)
                     .concurrency(3)
@@ -178,7 +179,7 @@ class KeptLeaseTests {
             }
             return time.now();
         };
-        try (AtomicOperationExecutor executor = new OperationExecutorBuilder()
+        try (AtomicOperationExecutor executor = oneSlot()
                 .locks(locks)
                 .surroundings(transaction)
                 .timeSource(probing)

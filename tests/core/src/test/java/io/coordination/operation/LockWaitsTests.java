@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.DistributedLockManager;
@@ -24,10 +25,8 @@ class LockWaitsTests {
     private final DistributedLockManager locks =
             new LockManagerBuilder().timeSource(time).scheduler(time).build();
 
-    private OperationsUnderTest start(boolean releaseSlot) {
-        return new OperationsUnderTest(
-                time,
-                new OperationExecutorBuilder().locks(locks).queueCapacity(2).releaseSlotOnLockWait(releaseSlot));
+    private OperationsUnderTest start() {
+        return new OperationsUnderTest(time, oneSlot().locks(locks).queueCapacity(2));
     }
 
     private OperationHandle<Boolean> submitWaiter(OperationsUnderTest operations, int waiters) {
@@ -41,23 +40,8 @@ class LockWaitsTests {
     }
 
     @Test
-    void waiterKeepsItsSlotByDefault() throws Exception {
-        try (OperationsUnderTest operations = start(false)) {
-            Lease lease = locks.acquire(SEAT);
-            submitWaiter(operations, 1);
-            OperationHandle<Boolean> other = operations.executor.submit(operations.loggingOperation("other"));
-
-            time.advance(OperationsUnderTest.SECOND);
-            lease.close();
-            other.await();
-
-            assertThat(operations.log).containsExactly("waiter", "other");
-        }
-    }
-
-    @Test
     void waiterLeavesItsSlotAndContinuesAboveTheLimit() throws Exception {
-        try (OperationsUnderTest operations = start(true)) {
+        try (OperationsUnderTest operations = start()) {
             Lease lease = locks.acquire(SEAT);
             OperationHandle<Boolean> waiter = submitWaiter(operations, 1);
 
@@ -76,7 +60,7 @@ class LockWaitsTests {
 
     @Test
     void waitersWithoutASlotAreBounded() throws Exception {
-        try (OperationsUnderTest operations = start(true)) {
+        try (OperationsUnderTest operations = start()) {
             Lease lease = locks.acquire(SEAT);
             OperationHandle<Boolean> first = submitWaiter(operations, 1);
             submitWaiter(operations, 2);

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,11 +36,8 @@ class LockedOperationTests {
     private final VirtualTime time = new VirtualTime();
     private final DistributedLockManager locks =
             new LockManagerBuilder().timeSource(time).scheduler(time).build();
-    private final AtomicOperationExecutor executor = new OperationExecutorBuilder()
-            .timeSource(time)
-            .scheduler(time)
-            .locks(locks)
-            .build();
+    private final AtomicOperationExecutor executor =
+            oneSlot().timeSource(time).scheduler(time).locks(locks).build();
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
     @AfterEach
@@ -151,7 +149,7 @@ class LockedOperationTests {
 
     @Test
     void executorWithoutLockManagerRejectsLocks() {
-        try (AtomicOperationExecutor executorWithoutLocks = AtomicOperationExecutor.create()) {
+        try (AtomicOperationExecutor executorWithoutLocks = oneSlot().build()) {
             assertThatThrownBy(() -> executorWithoutLocks.execute(
                             Operation.of("sell", context -> "sold").withLock(SEAT, OPTIONS)))
                     .isInstanceOf(IllegalStateException.class)

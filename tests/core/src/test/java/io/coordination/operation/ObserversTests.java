@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -92,7 +93,7 @@ class ObserversTests {
 
     @Test
     void observersAreNotifiedOnceInOrder() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
+        ops = new OperationsUnderTest(oneSlot().observer(new RecordingObserver()));
         OperationHandle<String> uninterruptible =
                 ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
                         .withTimeout(Duration.ofSeconds(1))
@@ -124,7 +125,7 @@ class ObserversTests {
 
     @Test
     void observersAreNotifiedOfAbandonedRollback() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
+        ops = new OperationsUnderTest(oneSlot().observer(new RecordingObserver()));
         OperationHandle<String> failing = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     context.execute(
                             ops.loggingOperation("step").withRollback(rollbackContext -> ops.blockUntilReleased()));
@@ -146,8 +147,7 @@ class ObserversTests {
 
     @Test
     void throwingObserverAffectsNothingElse() throws Exception {
-        ops = new OperationsUnderTest(
-                new OperationExecutorBuilder().observer(new ThrowingObserver()).observer(new RecordingObserver()));
+        ops = new OperationsUnderTest(oneSlot().observer(new ThrowingObserver()).observer(new RecordingObserver()));
         assertThat(ops.executor.execute(ops.loggingOperation("first"))).isTrue();
         assertThat(ops.executor.execute(ops.loggingOperation("second"))).isTrue();
         assertThat(events)
@@ -175,14 +175,14 @@ class ObserversTests {
                 });
         for (Surrounding surrounding : broken) {
             ops.close();
-            ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> surrounding));
+            ops = new OperationsUnderTest(oneSlot().surroundings((id, operation) -> surrounding));
             assertThat(ops.executor.execute(ops.loggingOperation("first"))).isTrue();
             assertThat(ops.executor.submit(ops.loggingOperation("second")).await())
                     .isTrue();
             assertThat(ops.executor.current()).isEmpty();
         }
         ops.close();
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> {
+        ops = new OperationsUnderTest(oneSlot().surroundings((id, operation) -> {
             throw new NoClassDefFoundError("cannot be created");
         }));
         assertThat(ops.executor.execute(ops.loggingOperation("third"))).isTrue();
@@ -202,7 +202,7 @@ class ObserversTests {
                 ops.log.add("ended " + report.outcome());
             }
         };
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> surrounding));
+        ops = new OperationsUnderTest(oneSlot().surroundings((id, operation) -> surrounding));
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("fails", context -> {
                             ops.log.add("attempt " + context.attempt());
                             throw new IllegalStateException("broken");
@@ -214,7 +214,7 @@ class ObserversTests {
 
     @Test
     void rejectedWorkerTaskFailsOperationAndFreesSlot() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
+        ops = new OperationsUnderTest(oneSlot().workers(task -> {
             throw new RejectedExecutionException("no thread");
         }));
         OperationHandle<Boolean> handle = ops.executor.submit(
@@ -231,7 +231,7 @@ class ObserversTests {
 
     @Test
     void threadCreationErrorFailsOperationAndFreesSlot() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
+        ops = new OperationsUnderTest(oneSlot().workers(task -> {
             throw new InternalError("unable to create native thread");
         }));
         OperationHandle<Boolean> handle = ops.executor.submit(ops.loggingOperation("body"));
@@ -242,8 +242,7 @@ class ObserversTests {
     /** With concurrency and keys, there can be free slots that no queued operation is able to use. */
     @Test
     void stallIsReportedDespiteUnusableFreeSlots() throws Exception {
-        ops = new OperationsUnderTest(
-                new OperationExecutorBuilder().concurrency(3).observer(new RecordingObserver()));
+        ops = new OperationsUnderTest(oneSlot().concurrency(3).observer(new RecordingObserver()));
         ops.submitAndAwaitEntry(Operation.of("holder", context -> ops.blockUntilReleased())
                 .withKey("k")
                 .withTimeout(null));
@@ -256,7 +255,7 @@ class ObserversTests {
 
     @Test
     void longRunningOperationAloneIsNotAStall() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
+        ops = new OperationsUnderTest(oneSlot().observer(new RecordingObserver()));
         ops.occupySlot();
         ops.executor.submit(ops.loggingOperation("waits").dependsOn("occupies"));
         ops.time.advance(Duration.ofMinutes(10));

@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,7 +41,7 @@ class OperationLeaseTests {
     private final ExecutorService workers = Executors.newCachedThreadPool();
     private final OperationsUnderTest ops = new OperationsUnderTest(
             time,
-            new OperationExecutorBuilder()
+            oneSlot()
                     .locks(locks)
                     .workers(workers)
                     .defaultOptions(OperationOptions.defaults()

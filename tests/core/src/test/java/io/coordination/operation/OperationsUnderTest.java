@@ -20,8 +20,15 @@ final class OperationsUnderTest implements AutoCloseable {
     private final CountDownLatch released = new CountDownLatch(1);
     private final Semaphore entered = new Semaphore(0);
 
+    /** Returns a builder for an executor in which operations queue up behind one another, and wait without a limit. */
+    static OperationExecutorBuilder oneSlot() {
+        return new OperationExecutorBuilder()
+                .concurrency(1)
+                .defaultOptions(OperationOptions.defaults().withQueueTimeout(null));
+    }
+
     OperationsUnderTest() {
-        this(new OperationExecutorBuilder());
+        this(oneSlot());
     }
 
     OperationsUnderTest(OperationExecutorBuilder builder) {

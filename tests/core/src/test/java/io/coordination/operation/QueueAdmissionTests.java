@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,7 @@ class QueueAdmissionTests {
 
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final CountDownLatch proceed = new CountDownLatch(1);
-    private AtomicOperationExecutor executor = AtomicOperationExecutor.create();
+    private AtomicOperationExecutor executor = oneSlot().build();
 
     @AfterEach
     void close() {
@@ -56,7 +57,7 @@ class QueueAdmissionTests {
 
     @Test
     void fullQueueReservesCapacityForCriticalOperations() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(1));
+        createBusyExecutor(oneSlot().queueCapacity(3).reservedForCritical(1));
         executor.submit(loggingOperation("a"));
         executor.submit(loggingOperation("b"));
         assertRejected(loggingOperation("c"), Reason.QUEUE_FULL);
@@ -86,10 +87,7 @@ class QueueAdmissionTests {
 
     @Test
     void newestLowestPriorityOperationIsEvicted() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder()
-                .queueCapacity(3)
-                .reservedForCritical(0)
-                .whenFull(WhenFull.EVICT_LOWEST));
+        createBusyExecutor(oneSlot().queueCapacity(3).reservedForCritical(0).whenFull(WhenFull.EVICT_LOWEST));
         OperationHandle<?> older = executor.submit(loggingOperation("older").withPriority(Priority.LOW));
         OperationHandle<?> newer = executor.submit(loggingOperation("younger").withPriority(Priority.LOW));
         executor.submit(loggingOperation("medium"));
@@ -104,10 +102,7 @@ class QueueAdmissionTests {
 
     @Test
     void dependencyIsNotEvictedForItsDependent() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder()
-                .queueCapacity(3)
-                .reservedForCritical(0)
-                .whenFull(WhenFull.EVICT_LOWEST));
+        createBusyExecutor(oneSlot().queueCapacity(3).reservedForCritical(0).whenFull(WhenFull.EVICT_LOWEST));
         OperationHandle<?> other = executor.submit(loggingOperation("other").withPriority(Priority.LOW));
         executor.submitAll(List.of(
                 loggingOperation("first").withId("first").withPriority(Priority.LOW),
@@ -125,7 +120,7 @@ class QueueAdmissionTests {
 
     @Test
     void waitingSubmitterIsAdmittedWhenCapacityFrees() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder()
+        createBusyExecutor(oneSlot()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -146,7 +141,7 @@ class QueueAdmissionTests {
 
     @Test
     void waitingSubmittersWithSameIdAreJoined() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder()
+        createBusyExecutor(oneSlot()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -185,7 +180,7 @@ class QueueAdmissionTests {
 
     @Test
     void waitForCapacityTimesOutOrIsSkippedWhenNested() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder()
+        createBusyExecutor(oneSlot()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -193,7 +188,7 @@ class QueueAdmissionTests {
         executor.submit(loggingOperation("queued"));
         assertRejected(loggingOperation("too many"), Reason.QUEUE_FULL);
         executor.close();
-        executor = new OperationExecutorBuilder()
+        executor = oneSlot()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -208,7 +203,7 @@ class QueueAdmissionTests {
 
     @Test
     void duplicateIdIsRejectedJoinedOrReplaced() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder());
+        createBusyExecutor(oneSlot());
         OperationHandle<Boolean> first =
                 executor.submit(loggingOperation("first").withId("x"));
         assertRejected(loggingOperation("second").withId("x"), Reason.DUPLICATE);
@@ -235,7 +230,7 @@ class QueueAdmissionTests {
 
     @Test
     void batchIsAcceptedAtomically() throws Exception {
-        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(0));
+        createBusyExecutor(oneSlot().queueCapacity(3).reservedForCritical(0));
         assertThatThrownBy(() -> executor.submitAll(List.of(
                         loggingOperation("a"), loggingOperation("b"), loggingOperation("c"), loggingOperation("d"))))
                 .isInstanceOf(OperationRejectedException.class);
@@ -273,8 +268,7 @@ class QueueAdmissionTests {
     @Test
     void dependenciesAreLimitedToTenThousand() throws Exception {
         int count = Operation.MOST_DEPENDENCIES;
-        createBusyExecutor(
-                new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
+        createBusyExecutor(oneSlot().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
         List<Operation<?>> dependencies = new ArrayList<>();
         IntStream.range(0, count)
                 .forEach(i ->
@@ -292,7 +286,7 @@ class QueueAdmissionTests {
     @Test
     void longDependencyChainIsSkippedWithoutRecursion() throws Exception {
         int count = 10_000;
-        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(2 * count));
+        createBusyExecutor(oneSlot().queueCapacity(2 * count));
         List<Operation<?>> chain = new ArrayList<>();
         IntStream.range(0, count)
                 .forEach(i -> chain.add(

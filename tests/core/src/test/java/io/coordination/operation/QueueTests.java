@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +29,7 @@ class QueueTests {
     }
 
     private static OperationExecutorBuilder builderThatWaitsWhenFull() {
-        return new OperationExecutorBuilder()
+        return oneSlot()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -98,7 +99,7 @@ class QueueTests {
 
     @Test
     void idIsRetainedForTheConfiguredTime() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(10, HOUR));
+        ops = new OperationsUnderTest(oneSlot().remember(10, HOUR));
         awaitReport(ops.executor.submit(ops.loggingOperation("first").withId("first")));
         ops.time.advance(HOUR);
         assertThat(ops.executor
@@ -111,7 +112,7 @@ class QueueTests {
 
     @Test
     void oldestIdsAreEvictedFirst() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(2, HOUR));
+        ops = new OperationsUnderTest(oneSlot().remember(2, HOUR));
         for (String id : new String[] {"a", "b", "c"}) {
             awaitReport(ops.executor.submit(ops.loggingOperation(id).withId(id)));
         }
@@ -157,7 +158,7 @@ class QueueTests {
 
     @Test
     void withoutAgingPrioritiesAreStrict() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().agingInterval(Duration.ZERO));
+        ops = new OperationsUnderTest(oneSlot().agingInterval(Duration.ZERO));
         ops.occupySlot();
         OperationHandle<?> low = ops.executor.submit(ops.loggingOperation("low").withPriority(Priority.LOW));
         ops.time.advance(Duration.ofDays(100));
@@ -187,10 +188,8 @@ class QueueTests {
 
     @Test
     void criticalOperationEvictsOthersButIsNeverEvicted() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder()
-                .queueCapacity(1)
-                .reservedForCritical(0)
-                .whenFull(WhenFull.EVICT_LOWEST));
+        ops = new OperationsUnderTest(
+                oneSlot().queueCapacity(1).reservedForCritical(0).whenFull(WhenFull.EVICT_LOWEST));
         ops.occupySlot();
         OperationHandle<?> high =
                 ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,7 +72,7 @@ class ResultFutureTests {
     @Test
     void waitersAreNotifiedWithoutRunningCallbacks() throws Exception {
         Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().callbacks(callbacks::add));
+        ops = new OperationsUnderTest(oneSlot().callbacks(callbacks::add));
         OperationHandle<String> handle = ops.submitAndAwaitEntry(
                 Operation.of("slow", context -> ops.blockUntilReleased()).withTimeout(OperationsUnderTest.SECOND));
         CompletableFuture<String> stage = handle.result().thenApply(result -> result);

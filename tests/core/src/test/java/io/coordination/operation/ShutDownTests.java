@@ -2,6 +2,7 @@ package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
 import static io.coordination.operation.OperationsUnderTest.awaitReport;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +33,7 @@ class ShutDownTests {
 
     @Test
     void queuedOperationsRunIfConfigured() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().runQueuedAtShutDown(true));
+        ops = new OperationsUnderTest(oneSlot().runQueuedAtShutDown(true));
         ops.occupySlot();
         OperationHandle<Boolean> queued = ops.executor.submit(ops.loggingOperation("queued"));
         CompletableFuture<?> terminated = ops.executor.shutDown();
@@ -76,7 +77,7 @@ class ShutDownTests {
 
     @Test
     void shutdownTimeoutCancelsAndUndoesOperations() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
+        ops = new OperationsUnderTest(oneSlot().shutDownTimeout(SECOND));
         OperationHandle<String> running =
                 ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilInterrupted())
                         .withTimeout(null)
@@ -92,7 +93,7 @@ class ShutDownTests {
 
     @Test
     void shutdownTimeoutDoesNotCancelRollbackOperations() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
+        ops = new OperationsUnderTest(oneSlot().shutDownTimeout(SECOND));
         OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.<String>of("running", context -> {
                     throw new IllegalStateException("broken");
                 })
@@ -108,7 +109,7 @@ class ShutDownTests {
 
     @Test
     void submitterWaitingForCapacityIsRejected() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder()
+        ops = new OperationsUnderTest(oneSlot()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -150,9 +151,8 @@ class ShutDownTests {
     @Test
     void closeSettlesAHangingBodyWithoutRollback() throws Exception {
         ExecutorService workers = Executors.newCachedThreadPool();
-        ops = new OperationsUnderTest(new OperationExecutorBuilder()
-                .defaultOptions(SHORT_GRACE_OPTIONS)
-                .workers(workers));
+        ops = new OperationsUnderTest(
+                oneSlot().defaultOptions(SHORT_GRACE_OPTIONS).workers(workers));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
                     context.execute(
                             ops.loggingOperation("first").withRollback(rollbackContext -> ops.log.add("undo first")));
@@ -174,7 +174,7 @@ class ShutDownTests {
 
     @Test
     void closeSettlesAndReportsAHangingRollback() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().defaultOptions(SHORT_GRACE_OPTIONS));
+        ops = new OperationsUnderTest(oneSlot().defaultOptions(SHORT_GRACE_OPTIONS));
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
@@ -192,8 +192,8 @@ class ShutDownTests {
     @Test
     void closeFromWithinAnOperationDoesNotWaitForIt() throws Exception {
         // If close waited for its own caller, it would block for the whole grace period
-        ops = new OperationsUnderTest(new OperationExecutorBuilder()
-                .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMinutes(1))));
+        ops = new OperationsUnderTest(
+                oneSlot().defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMinutes(1))));
         AtomicReference<OperationHandle<String>> nestedHandle = new AtomicReference<>();
         String result = ops.executor
                 .submit(Operation.of("closes", context -> {

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,7 +26,7 @@ class SlotLendingTests {
 
     private final VirtualTime time = new VirtualTime();
     private final AtomicOperationExecutor executor =
-            new OperationExecutorBuilder().timeSource(time).scheduler(time).build();
+            oneSlot().timeSource(time).scheduler(time).build();
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final CompletableFuture<String> stage = new CompletableFuture<>();
     private final CountDownLatch started = new CountDownLatch(1);

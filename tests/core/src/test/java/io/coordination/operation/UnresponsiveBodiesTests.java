@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,7 @@ class UnresponsiveBodiesTests {
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final CountDownLatch released = new CountDownLatch(1);
     private final CountDownLatch interruptSeen = new CountDownLatch(1);
-    private AtomicOperationExecutor executor = build(new OperationExecutorBuilder());
+    private AtomicOperationExecutor executor = build(oneSlot());
 
     private AtomicOperationExecutor build(OperationExecutorBuilder builder) {
         return builder.timeSource(time).scheduler(time).build();
@@ -272,8 +273,7 @@ class UnresponsiveBodiesTests {
 
     @Test
     void closeEndsOperationWhoseStageNeverCompletes() throws Exception {
-        executor = build(new OperationExecutorBuilder()
-                .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMillis(1))));
+        executor = build(oneSlot().defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMillis(1))));
         CountDownLatch started = new CountDownLatch(1);
         CompletableFuture<String> neverCompleting = new CompletableFuture<>();
         OperationHandle<String> handle = executor.submit(Operation.ofAsync("async", context -> {
@@ -296,15 +296,13 @@ class UnresponsiveBodiesTests {
     @Test
     void stallIsReportedOnce() throws Exception {
         List<Duration> stalls = Collections.synchronizedList(new ArrayList<>());
-        executor = build(new OperationExecutorBuilder()
-                .stallThreshold(Duration.ofSeconds(10))
-                .observer(new OperationObserver() {
-                    @Override
-                    public void stalled(Duration since, List<OperationStatus> running) {
-                        stalls.add(since);
-                        running.forEach(status -> log.add(status.name()));
-                    }
-                }));
+        executor = build(oneSlot().stallThreshold(Duration.ofSeconds(10)).observer(new OperationObserver() {
+            @Override
+            public void stalled(Duration since, List<OperationStatus> running) {
+                stalls.add(since);
+                running.forEach(status -> log.add(status.name()));
+            }
+        }));
         CountDownLatch entered = new CountDownLatch(1);
         executor.submit(
                 Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));

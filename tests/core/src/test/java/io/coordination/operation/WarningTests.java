@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
+import static io.coordination.operation.OperationsUnderTest.oneSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -29,7 +30,7 @@ class WarningTests {
 
     private final Logger log = (Logger) LoggerFactory.getLogger("io.coordination.operation");
     private final ListAppender<ILoggingEvent> logAppender = new ListAppender<>();
-    private final OperationsUnderTest fixture = new OperationsUnderTest(new OperationExecutorBuilder()
+    private final OperationsUnderTest fixture = new OperationsUnderTest(oneSlot()
             .defaultOptions(OperationOptions.defaults()
                     .withTimeout(SECOND)
                     .withRollbackTimeout(SECOND)

@@ -135,13 +135,11 @@ public final class FenceDatabase implements AutoCloseable {
             boolean canRaise = false;
             try {
                 rows = jdbc.dialect().isSupported() ? FenceRows.of(jdbc, table) : null;
-                if (rows != null && rows.hasUsedAt()) {
+                if (rows != null) {
+                    tables.requireAddedColumns(jdbc);
                     rows.probeRaise(jdbc);
                     canRaise = true;
                     hasRaised = true;
-                } else if (rows != null) {
-                    problem = "The table " + table.name()
-                            + " lacks the column used_at, so its rows are never deleted. Run the starter's scripts for release 0.4.";
                 }
             } catch (DataAccessException failure) {
                 // A failover or a rotated user must not select the fallback

@@ -27,7 +27,6 @@ import org.springframework.dao.DataAccessException;
  *
  * @param table qualified with its schema, so that it is found if a tenant changes the connection's schema
  * @param location tells the table from one with the same name on another server
- * @param hasUsedAt false if the table has not been updated since release 0.3
  * @param writePrefix lets a statement change a row that is newer than the snapshot of its transaction
  * @param noWaitPrefix see {@link FenceDialect#noWaitPrefix}
  */
@@ -36,7 +35,6 @@ public record FenceRows(
         String location,
         String application,
         TableFormat format,
-        boolean hasUsedAt,
         String writePrefix,
         String noWaitPrefix) {
 
@@ -52,7 +50,6 @@ public record FenceRows(
                 name + " as " + jdbc.login(),
                 table.application(),
                 TableFormat.of(jdbc, table.name(), table.application()),
-                TableFormat.hasColumn(jdbc, table.name(), "used_at"),
                 FenceDialect.of(jdbc.dialect()).writePrefix(jdbc),
                 FenceDialect.of(jdbc.dialect()).noWaitPrefix(jdbc));
     }
@@ -75,10 +72,6 @@ public record FenceRows(
 
     String nowMillis() {
         return "(" + format.dialect().now() + " / 1000)";
-    }
-
-    private String usedAt() {
-        return hasUsedAt ? "coalesce(used_at, 0)" : "token";
     }
 
     /** Returns parts that fit into one statement. */
@@ -104,7 +97,7 @@ public record FenceRows(
     }
 
     private String columns() {
-        return "id, token, " + usedAt() + ", " + format.dialect().now();
+        return "id, token, coalesce(used_at, 0), " + format.dialect().now();
     }
 
     private Sql readSql(List<String> ids) {
@@ -232,7 +225,7 @@ public record FenceRows(
     }
 
     private String commitAssignment() {
-        return "used_at = greatest(" + usedAt() + " + 1, " + nowMillis() + ")";
+        return "used_at = greatest(coalesce(used_at, 0) + 1, " + nowMillis() + ")";
     }
 
     /** Stores a token in the caller's transaction, unless another holder has committed since the row was seen. Returns the stored token, or 0 if it cannot be read. */
@@ -240,8 +233,8 @@ public record FenceRows(
         Dialect dialect = format.dialect();
         HighWaterMarkUpdate row = toRow(fence.lease.resource(), fence.token());
         Sql update = new Sql(
-                writePrefix + updatePrefix() + (hasUsedAt ? commitAssignment() + ", " : "")
-                        + "token = ? where id = ? and (token = ? or token < ? and " + usedAt() + " = ?)",
+                writePrefix + updatePrefix() + commitAssignment()
+                        + ", token = ? where id = ? and (token = ? or token < ? and coalesce(used_at, 0) = ?)",
                 fence.token(),
                 row.id(),
                 fence.token(),
@@ -268,9 +261,6 @@ public record FenceRows(
 
     /** Deletes the unused rows. Rows that only the guard uses stay. */
     void sweep(Database database) {
-        if (hasUsedAt) {
-            new RowSweep(database, table, dialect -> new Sql("used_at < " + nowMillis() + " - " + RETENTION_MILLIS))
-                    .run();
-        }
+        new RowSweep(database, table, dialect -> new Sql("used_at < " + nowMillis() + " - " + RETENTION_MILLIS)).run();
     }
 }

@@ -148,7 +148,7 @@ record TokenCheck(FenceDatabase database, TokenRaiser raiser, ThreadTransaction 
         List<LeaseFence> known = fences.stream()
                 .filter(fence -> fence.hasCommitted && !fence.lease.isPermit())
                 .toList();
-        boolean isKnownChecked = isStrict || (!known.isEmpty() && rows.hasUsedAt() && check(jdbc, rows, known));
+        boolean isKnownChecked = isStrict || (!known.isEmpty() && check(jdbc, rows, known));
         for (LeaseFence fence : fences) {
             if (fence.lease.isPermit() || (isKnownChecked && known.contains(fence))) {
                 continue;

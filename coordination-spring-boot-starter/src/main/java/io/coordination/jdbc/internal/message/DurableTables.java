@@ -40,7 +40,12 @@ public final class DurableTables {
     /** The prefix of a redelivery's id in the log. It is followed by the id of the dead letter. */
     static final String REDELIVERY_PREFIX = "again:";
 
-    static final String LOG_COLUMNS = "id, topic_id, log_position, committed_at, sender, message_number, payload";
+    static final String LOG_COLUMNS =
+            "id, topic_id, log_position, committed_at, sender, message_number, payload, headers";
+
+    /** The columns that {@link #mapLogEntry} reads, of the log with the alias {@code l}. */
+    static final String ENTRY_COLUMNS =
+            "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node, l.headers";
 
     public static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration BULK_TIMEOUT = Duration.ofMinutes(10);
@@ -58,7 +63,6 @@ public final class DurableTables {
     /** The scope of the cursors that are about pauses. */
     final String pauseScope;
 
-    public final HeadersColumn headers;
     public final TableLocation location;
     final ScanFloors floors;
     public final TimerMark timerMark;
@@ -90,19 +94,7 @@ public final class DurableTables {
         database = new Database(background, TIMEOUT, tables);
         urgentDatabase = new Database(urgent, TIMEOUT, tables);
         bulkDatabase = tables.in(own.dataSource(), BULK_TIMEOUT);
-        headers = new HeadersColumn(urgentDatabase, List.of(log, deadLetter));
         location = new TableLocation(own, tables, log);
-    }
-
-    /** Returns the columns that {@link #mapLogEntry} reads, of the log with the alias {@code l}. */
-    String entryColumns() {
-        return "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node, " + headers.select();
-    }
-
-    /** Finds out about the column of headers first, because that takes a connection of its own. */
-    private Database prepared(Database target) {
-        headers.exists();
-        return target;
     }
 
     public static String scopeOf(OutboxTable outbox, String cluster) {
@@ -148,38 +140,38 @@ public final class DurableTables {
      * database is unavailable.
      */
     public Optional<String> findProblem() {
-        Optional<String> problem = tables.findProblem(database);
+        Optional<String> problem = tables.findProblem(database)
+                .or(() -> new TableSet(Feature.OUTBOX, tables.name()).findProblem(database));
         if (problem.isPresent()) {
             return problem.map(StringUtils::capitalize);
         }
         location.prepare();
-        headers.refresh();
         return Optional.empty();
     }
 
     /** Runs statements in a transaction, which may be retried after a deadlock. */
     public <T> T inTransaction(Commit commit, Function<Statements, T> body) {
-        return prepared(database).inOwnTransaction(dialect -> dialect.beginStatements(commit), body);
+        return database.inOwnTransaction(dialect -> dialect.beginStatements(commit), body);
     }
 
     /** Runs a durable transaction that does not queue behind the work of listeners. */
     <T> T inUrgentTransaction(Function<Statements, T> body) {
-        return prepared(urgentDatabase).inOwnTransaction(dialect -> dialect.beginStatements(Commit.DURABLE), body);
+        return urgentDatabase.inOwnTransaction(dialect -> dialect.beginStatements(Commit.DURABLE), body);
     }
 
     /** Runs a short, durable transaction whose locking reads lock no gaps on MariaDB and MySQL. */
     public <T> T inReadCommittedTransaction(Function<Statements, T> body) {
-        return prepared(database).inOwnTransaction(dialect -> dialect.beginWithoutGapLocks(Commit.DURABLE), body);
+        return database.inOwnTransaction(dialect -> dialect.beginWithoutGapLocks(Commit.DURABLE), body);
     }
 
     /** Runs a transaction that may change millions of rows. */
     public <T> T runInBulkTransaction(Function<Statements, T> body) {
-        return prepared(bulkDatabase).inOwnTransaction(Dialect::beginBulkStatements, body);
+        return bulkDatabase.inOwnTransaction(Dialect::beginBulkStatements, body);
     }
 
     /** Runs statements that do not need a shared transaction. */
     <T> T runWithoutTransaction(Function<Statements, T> body) {
-        return prepared(database).pipeline(Purpose.OTHER, Commit.MAY_BE_LOST, body);
+        return database.pipeline(Purpose.OTHER, Commit.MAY_BE_LOST, body);
     }
 
     /** Reads the position of a cursor, and locks its row. */
@@ -242,17 +234,15 @@ public final class DurableTables {
         Sql values = new Sql("?, ?, 0, ", entry.key(), topicId(topic))
                 .add(dialect.statementTime())
                 .add(
-                        ", ?, ?, ?",
+                        ", ?, ?, ?, ?",
                         entry.id().sender().toString(),
                         entry.id().number(),
-                        OutboxWriter.encode(entry.payload()));
-        return redelivery == null
-                ? headers.insert(table, LOG_COLUMNS, values, entry.headers())
-                : headers.insert(
-                        table,
-                        LOG_COLUMNS + ", listener, node",
-                        values.add(", ?, ?", redelivery.listener(), redelivery.node()),
-                        entry.headers());
+                        OutboxWriter.encode(entry.payload()),
+                        entry.headers().toBase64());
+        String columns = redelivery == null ? LOG_COLUMNS : LOG_COLUMNS + ", listener, node";
+        return new Sql("insert into " + table + " (" + columns + ") values (")
+                .add(redelivery == null ? values : values.add(", ?, ?", redelivery.listener(), redelivery.node()))
+                .add(")");
     }
 
     /** @param prefix the schema of the tables and a dot, if the statement's connection needs it */
@@ -282,7 +272,7 @@ public final class DurableTables {
         return row.getString(1);
     }
 
-    /** Reads {@link #entryColumns}. */
+    /** Reads {@link #ENTRY_COLUMNS}. */
     static LogEntry mapLogEntry(ResultSet row, int index) throws SQLException {
         String listener = row.getString(6);
         return new LogEntry(

@@ -107,7 +107,6 @@ final class ForeignMessages {
     private void adopt(Statements statements, ProcessId owner, OutboxBacklog backlog, Set<String> logOnlyTopics) {
         String table = outbox.table.name();
         String sender = backlog.sender();
-        String headers = outbox.headers.exists() && tables.headers.exists() ? ", headers" : "";
         long mark = sender == null ? -1 : readMark(statements, backlog.topic(), sender);
         Sql rows = unloggedCondition(owner)
                 .add(" and topic = ? and ", backlog.topic())
@@ -116,12 +115,12 @@ final class ForeignMessages {
                                 ? new Sql("sender is null")
                                 : new Sql("sender = ? and message_number <= ?", sender, backlog.highestNumber()));
         statements.execute(new Sql(
-                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + headers
-                                + ") select id, ?, 0, ",
+                        "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") select id, ?, 0, ",
                         tables.topicId(backlog.topic()))
                 .add(statements.dialect.statementTime())
-                .add(", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload" + headers
-                        + " from " + table + " where ")
+                .add(
+                        ", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload, headers from "
+                                + table + " where ")
                 .add(rows)
                 .add(" and coalesce(message_number, 0) > ?", mark));
         // The owner may still be running and may have committed more messages in the meantime

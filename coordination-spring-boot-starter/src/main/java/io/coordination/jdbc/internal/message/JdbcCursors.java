@@ -51,7 +51,6 @@ public final class JdbcCursors implements Cursors {
 
     @Override
     public List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners) {
-        tables.headers.refresh();
         List<String> ids = listeners.stream()
                 .flatMap(listener -> Stream.of(tables.id(listener, node), tables.id(listener.topic(), "", node)))
                 .distinct()

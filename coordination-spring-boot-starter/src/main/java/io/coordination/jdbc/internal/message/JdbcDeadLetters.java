@@ -81,23 +81,21 @@ public final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     private void insert(Statements statements, StoredDeadLetter letter) {
-        statements.execute(tables.headers.insert(
-                tables.deadLetter,
-                "scope_id, " + COLUMNS,
-                new Sql(
-                        "?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?",
-                        tables.scope,
-                        letter.id(),
-                        letter.topic(),
-                        letter.listener(),
-                        letter.node(),
-                        letter.message().sender().toString(),
-                        letter.message().number(),
-                        OutboxWriter.encode(letter.payload()),
-                        letter.attempts(),
-                        sanitize(statements, letter.error()),
-                        ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())),
-                letter.headers()));
+        statements.execute(new Sql(
+                "insert into " + tables.deadLetter + " (scope_id, " + COLUMNS
+                        + ", headers) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                tables.scope,
+                letter.id(),
+                letter.topic(),
+                letter.listener(),
+                letter.node(),
+                letter.message().sender().toString(),
+                letter.message().number(),
+                OutboxWriter.encode(letter.payload()),
+                letter.attempts(),
+                sanitize(statements, letter.error()),
+                ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt()),
+                Headers.of(letter.headers()).toBase64()));
     }
 
     /**
@@ -139,7 +137,7 @@ public final class JdbcDeadLetters implements DeadLetterStore {
     }
 
     private Sql selectSql() {
-        return new Sql("select " + COLUMNS + ", " + tables.headers.select() + fromClause, tables.scope);
+        return new Sql("select " + COLUMNS + ", headers" + fromClause, tables.scope);
     }
 
     private List<StoredDeadLetter> query(Sql sql, int maximum) {

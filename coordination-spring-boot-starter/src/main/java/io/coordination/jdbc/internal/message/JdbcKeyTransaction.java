@@ -88,7 +88,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     private Sql readByKeysSql(List<String> keys, Sql after, int maximum) {
-        return new Sql("select " + tables.entryColumns() + " from " + tables.log + " l where l.log_position > ")
+        return new Sql("select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log + " l where l.log_position > ")
                 .add(after)
                 .add(" and ")
                 .add(dialect.in("l.id", keys))
@@ -171,7 +171,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                         .add(key)
                         .add(fromFirstDelivery("log_position"))
                         .add(" order by key_id, log_position" + dialect.limit("?"), maximum));
-        return new Sql("select " + tables.entryColumns() + ", d.key_id from (")
+        return new Sql("select " + DurableTables.ENTRY_COLUMNS + ", d.key_id from (")
                 .add(deliveries)
                 .add(") d ")
                 .add(dialect.indexedJoin(

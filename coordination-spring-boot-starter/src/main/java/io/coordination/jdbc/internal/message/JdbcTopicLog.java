@@ -58,10 +58,6 @@ public final class JdbcTopicLog implements TopicLog {
             // Before the caller's connection is taken, because these lookups may need another one
             outbox.prepareInsert();
             tables.location.prepare();
-            tables.headers.requireStorable(message.row().headers());
-            if (message.hasOutboxRow()) {
-                outbox.headers.requireStorable(message.row().headers());
-            }
             return true;
         });
         if (inTransaction) {
@@ -128,7 +124,7 @@ public final class JdbcTopicLog implements TopicLog {
 
     static Sql readSql(Dialect dialect, DurableTables tables, String topic, Sql after, int maximum) {
         return new Sql(
-                        "select " + tables.entryColumns() + " from " + tables.log
+                        "select " + DurableTables.ENTRY_COLUMNS + " from " + tables.log
                                 + " l where l.topic_id = ? and l.log_position > ",
                         tables.topicId(topic))
                 .add(after)

@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.message;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
+import io.coordination.work.internal.Headers;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,17 +41,16 @@ public record MessageInserts(DurableTables tables, OutboxWriter outbox, String l
 
     Sql insertIntoLog(Dialect dialect, List<NewMessage> messages) {
         List<List<Object>> rows = messages.stream()
-                .map(message -> tables.headers.appendTo(
-                        List.of(
-                                message.row().key(),
-                                tables.topicId(message.row().topic()),
-                                message.row().owner().toString(),
-                                message.number(),
-                                OutboxWriter.encode(message.row().payload())),
-                        message.row().headers()))
+                .map(message -> List.<Object>of(
+                        message.row().key(),
+                        tables.topicId(message.row().topic()),
+                        message.row().owner().toString(),
+                        message.number(),
+                        OutboxWriter.encode(message.row().payload()),
+                        Headers.of(message.row().headers()).toBase64()))
                 .toList();
-        return new Sql("insert into " + log() + " (id, topic_id, sender, message_number, payload"
-                        + tables.headers.columnSuffix() + ", log_position, committed_at) ")
+        return new Sql("insert into " + log()
+                        + " (id, topic_id, sender, message_number, payload, headers, log_position, committed_at) ")
                 .add(dialect.insertRows(rows, new Sql(", 0, ").add(dialect.statementTime())));
     }
 

@@ -6,7 +6,6 @@ import io.coordination.channel.Body;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.OwnConnections;
-import io.coordination.jdbc.internal.connection.Priority;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Sql;
@@ -40,7 +39,6 @@ public final class OutboxWriter {
     public final Database database;
     public final OutboxTable table;
     public final OutboxKeys keys;
-    public final HeadersColumn headers;
 
     private final TableSet tables;
     private final TableLocation location;
@@ -53,8 +51,6 @@ public final class OutboxWriter {
         this.table = table;
         this.keys = new OutboxKeys(cluster);
         OwnConnections own = OwnConnections.of(dataSource);
-        this.headers = new HeadersColumn(
-                new Database(own.share(Priority.CALLER, table.name()), NETWORK_TIMEOUT, tables), List.of(table.name()));
         this.location = new TableLocation(own, tables, table.name());
         this.transaction = new CallersTransaction(own, tables, new Substitute(location::isReachedBy, false));
     }
@@ -94,7 +90,6 @@ public final class OutboxWriter {
     /** Looks up the table before the caller's connection is taken, because that may need another one. */
     public void prepareInsert() {
         location.prepare();
-        headers.exists();
     }
 
     /** Throws an exception unless the caller's connection reaches the table that the instances read. */
@@ -104,7 +99,6 @@ public final class OutboxWriter {
 
     /** Returns the insert of a message that is not in the log. */
     public Sql insertStatement(Session caller, Row row) {
-        headers.requireStorable(row.headers());
         return insertStatement(
                 caller.dialect(),
                 requirePrefix(caller, row.topic()),
@@ -113,18 +107,17 @@ public final class OutboxWriter {
 
     Sql insertStatement(Dialect dialect, String prefix, List<NewMessage> messages) {
         List<List<Object>> rows = messages.stream()
-                .map(message -> headers.appendTo(
-                        List.of(
-                                message.row().key(),
-                                table.application(),
-                                message.row().owner().toString(),
-                                message.number(),
-                                message.row().topic(),
-                                encode(message.row().payload())),
-                        message.row().headers()))
+                .map(message -> List.<Object>of(
+                        message.row().key(),
+                        table.application(),
+                        message.row().owner().toString(),
+                        message.number(),
+                        message.row().topic(),
+                        encode(message.row().payload()),
+                        Headers.of(message.row().headers()).toBase64()))
                 .toList();
-        return new Sql("insert into " + prefix + table.name() + " (id, application, owner, written_at, topic, payload"
-                        + headers.columnSuffix() + ") ")
+        return new Sql("insert into " + prefix + table.name()
+                        + " (id, application, owner, written_at, topic, payload, headers) ")
                 .add(dialect.insertRows(rows));
     }
 
@@ -140,7 +133,6 @@ public final class OutboxWriter {
     public void prepare() {
         translateErrors(() -> {
             location.prepare();
-            headers.refresh();
             return true;
         });
     }

@@ -47,11 +47,6 @@ public enum Feature {
         this.suffixes = List.of(suffixes);
     }
 
-    /** Whether the feature continues in a weaker mode without its tables, and reports that itself. */
-    boolean isOptional() {
-        return this == TOPICS || this == JOB || this == MAILBOX;
-    }
-
     /** Whether the feature needs more than standard SQL. */
     boolean needsDialect() {
         return this == LOCK || this == TOPICS || this == OPERATION;

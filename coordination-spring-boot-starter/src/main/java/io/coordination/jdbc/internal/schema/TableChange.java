@@ -6,7 +6,7 @@ import java.util.List;
  * A new column of a released table. The scripts and {@code initialize-schema} run its statement only if its query finds
  * nothing. Even with {@code if not exists}, which MySQL lacks, the statement would lock the table at every start.
  *
- * <p>Instances must work on a table with and without the change, and so must the instances of the previous release.
+ * <p>Instances need the change. Those of the previous release must work on a table that has it.
  *
  * @param release the release that adds the column, such as {@code 0.4}
  * @param table the default name of the table
@@ -29,10 +29,16 @@ public record TableChange(String release, String table, String column, String de
         return "alter table " + name + " add column " + column + " " + definition;
     }
 
-    /** Returns a script that creates the table with this column, so that no caller can find it without. */
-    String addTo(String script) {
-        int end = script.indexOf("\n)", script.indexOf(creation()));
-        return script.substring(0, end) + ",\n    " + column + " " + definition + script.substring(end);
+    /** Returns a script that creates its tables with their columns, so that no caller can find one without. */
+    public static String addAll(List<TableChange> changes, String script) {
+        StringBuilder complete = new StringBuilder(script);
+        for (TableChange change : changes) {
+            int creation = complete.indexOf(change.creation());
+            if (creation >= 0) {
+                complete.insert(complete.indexOf("\n)", creation), ",\n    " + change.column + " " + change.definition);
+            }
+        }
+        return complete.toString();
     }
 
     /** Returns the beginning of the statement that creates the table. */

@@ -17,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +68,7 @@ public final class TableInitializer implements AutoCloseable {
      * Creates the tables that are missing, and makes the changes of later releases to them.
      *
      * @throws InvalidConfigurationPropertyValueException if the script fails on an unsupported database
-     * @throws DataAccessException if it fails for another reason, unless the feature is optional
+     * @throws DataAccessException if it fails for another reason, except for the mailbox, without which direct links work
      */
     public void create(TableSet tables) {
         if (deferDuringOutage(tables)) {
@@ -81,8 +80,8 @@ public final class TableInitializer implements AutoCloseable {
             if (SqlErrors.isConnectionFailure(failure)) {
                 onOutage(failure);
                 create(tables);
-            } else if (tables.feature().isOptional()) {
-                log.debug("The optional tables of {} could not be created", tables.feature().script, failure);
+            } else if (tables.feature() == Feature.MAILBOX) {
+                log.debug("The table of the mailbox could not be created", failure);
             } else {
                 throw explain(tables, failure);
             }
@@ -154,7 +153,7 @@ public final class TableInitializer implements AutoCloseable {
     }
 
     /** Whether the creation of these tables is waiting for the database. */
-    public synchronized boolean isPending(TableSet tables) {
+    private synchronized boolean isPending(TableSet tables) {
         return pending.contains(tables);
     }
 
@@ -205,21 +204,17 @@ public final class TableInitializer implements AutoCloseable {
         precondition.run();
         Feature feature = tables.feature();
         String script = read(feature.script);
-        UnaryOperator<String> rename = text -> text.replace(feature.defaultName, tables.name());
 
         List<TableChange> ownChanges = changes.stream()
                 .filter(change -> script.contains(change.creation()))
                 .toList();
-        TableUpgrade upgrade = new TableUpgrade(ownChanges, rename);
+        TableUpgrade upgrade = new TableUpgrade(ownChanges, tables);
 
         for (int attempt = 1; ; attempt++) {
             try {
                 database.run(jdbc -> {
-                    String complete = script;
-                    for (TableChange change : jdbc.catalog().isPresent() ? ownChanges : List.<TableChange>of()) {
-                        complete = change.addTo(complete);
-                    }
-                    toPopulator(rename.apply(complete), feature.script).populate(jdbc.connection());
+                    String complete = jdbc.catalog().isPresent() ? TableChange.addAll(ownChanges, script) : script;
+                    toPopulator(tables.rename(complete), feature.script).populate(jdbc.connection());
                     upgrade.run(jdbc.connection());
                 });
                 return;

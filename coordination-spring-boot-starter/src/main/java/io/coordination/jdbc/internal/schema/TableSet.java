@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.schema;
 import io.coordination.jdbc.TableScript;
 import io.coordination.jdbc.internal.connection.Database;
 import io.coordination.jdbc.internal.connection.Session;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.runtime.LogText;
 import java.sql.SQLException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
@@ -33,8 +35,7 @@ public record TableSet(Feature feature, String name) implements Database.Explain
     /**
      * Reads from each table. The database and its driver may log an error if one is missing.
      *
-     * @return what is missing and the remedy, or empty if the tables can be used. Only such an answer may select a
-     *     weaker mode
+     * @return what is missing and the remedy, or empty if the tables can be used.
      * @throws DataAccessException if the database does not respond, or reports an unknown error
      */
     public Optional<String> findProblem(Database database) {
@@ -47,7 +48,9 @@ public record TableSet(Feature feature, String name) implements Database.Explain
                 if (feature.needsDialect()) {
                     jdbc.dialect().requireLockSupport(jdbc);
                 }
-                names(feature).forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0"));
+                names(feature)
+                        .forEach(table ->
+                                jdbc.execute("select " + addedColumns(table) + " from " + table + " where 1 = 0"));
                 probe.accept(jdbc);
             });
             return Optional.empty();
@@ -181,6 +184,41 @@ public record TableSet(Feature feature, String name) implements Database.Explain
                         .find())
                 .toList();
         return mentioned.isEmpty() ? tables : mentioned;
+    }
+
+    /** Throws a {@link SetupException} if a table lacks a column of a later release. A missing table passes. */
+    public void requireAddedColumns(Session jdbc) {
+        for (String table : names(feature)) {
+            boolean exists = jdbc.catalog()
+                    .filter(catalog -> catalog.hasTable(jdbc, table))
+                    .isPresent();
+            for (TableChange change : changesOf(table)) {
+                if (exists && !TableFormat.hasColumn(jdbc, table, change.column())) {
+                    throw new SetupException(
+                            feature.property,
+                            name,
+                            "The table " + table + " lacks the column " + change.column()
+                                    + ". Run the starter's script for release " + change.release()
+                                    + ", or set coordination.jdbc.initialize-schema=always.");
+                }
+            }
+        }
+    }
+
+    private List<TableChange> changesOf(String table) {
+        return TableChange.ALL.stream()
+                .filter(change -> rename(change.table()).equals(table))
+                .toList();
+    }
+
+    /** Returns a select list that fails on a table that lacks a column of a later release. */
+    private String addedColumns(String table) {
+        return changesOf(table).stream().map(change -> ", " + change.column()).collect(Collectors.joining("", "1", ""));
+    }
+
+    /** Replaces the default name of the tables by the configured one. */
+    String rename(String text) {
+        return text.replace(feature.defaultName, name);
     }
 
     private List<String> names(Feature owner) {

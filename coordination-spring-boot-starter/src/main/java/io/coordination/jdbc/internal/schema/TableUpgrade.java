@@ -3,6 +3,7 @@ package io.coordination.jdbc.internal.schema;
 import io.coordination.jdbc.internal.dialect.Catalog;
 import io.coordination.jdbc.internal.dialect.DatabaseProduct;
 import io.coordination.jdbc.internal.dialect.Dialect;
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.runtime.LogText;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,17 +11,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the missing {@linkplain TableChange changes} for {@code initialize-schema}. A change that cannot be made does
- * not fail the start: the table then works as it did in the release that created it.
- *
- * @param tableNames maps the default name of a table to the name that the application uses
+ * Makes the missing {@linkplain TableChange changes} for {@code initialize-schema}.
  */
-public record TableUpgrade(List<TableChange> changes, UnaryOperator<String> tableNames) {
+public record TableUpgrade(List<TableChange> changes, TableSet tables) {
 
     private static final Logger log = LoggerFactory.getLogger(TableUpgrade.class);
 
@@ -31,13 +28,13 @@ public record TableUpgrade(List<TableChange> changes, UnaryOperator<String> tabl
     private static final int TIMEOUT_SECONDS = 2;
 
     /**
-     * Makes the changes in order, and stops with a warning at the first that fails, as later ones may depend on it.
+     * Makes the changes in order, and throws a {@link SetupException} at the first that fails.
      *
      * @param connection a connection without uncommitted work
      */
     public void run(Connection connection) {
         for (TableChange change : changes) {
-            String table = tableNames.apply(change.table());
+            String table = tables.rename(change.table());
             try {
                 Optional<Catalog> catalog = DatabaseProduct.of(connection).map(Catalog::of);
                 if (catalog.isPresent()) {
@@ -48,15 +45,13 @@ public record TableUpgrade(List<TableChange> changes, UnaryOperator<String> tabl
                             catalog.get().countColumns(table, change.column()));
                 }
             } catch (SQLException failure) {
-                log.warn(
-                        "The table {} could not be updated for this release, and keeps working as before. The next"
-                                + " start tries again. If the user must not alter the table, or it is too busy or too large"
-                                + " to be changed within {} s, run this yourself: {}. The error was: {}",
-                        table,
-                        TIMEOUT_SECONDS,
-                        change.statement(table),
-                        LogText.of(String.valueOf(failure.getMessage())));
-                return;
+                throw new SetupException(
+                        tables.feature().property,
+                        tables.name(),
+                        "The table " + table
+                                + " lacks a column, which could not be added. Start again. If the user must not alter the table, or it is too busy or too large to be changed within "
+                                + TIMEOUT_SECONDS + " s, run this yourself: " + change.statement(table)
+                                + ". The error was: " + LogText.of(String.valueOf(failure.getMessage())));
             }
         }
     }

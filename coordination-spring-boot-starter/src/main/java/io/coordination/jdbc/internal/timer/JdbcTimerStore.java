@@ -13,7 +13,6 @@ import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.jdbc.internal.dialect.Dialect.Commit;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.message.DurableTables;
-import io.coordination.jdbc.internal.message.HeadersColumn;
 import io.coordination.jdbc.internal.message.OutboxWriter;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.TableFormat;
@@ -83,12 +82,6 @@ public final class JdbcTimerStore implements TimerStore {
             createTable.run();
         }
         timerTable.require(database, REFUSAL);
-        for (HeadersColumn column : List.of(tables.headers, outbox.headers)) {
-            if (!column.existsNow()) {
-                throw new IllegalStateException(
-                        "Timers need the headers of durable messages. " + column.describeMissing());
-            }
-        }
         tables.inTransaction(Commit.DURABLE, statements -> {
             // An insert would wait for the instance that is firing
             if (!statements.hasRow(tables.timerMark.selectSql())) {

@@ -132,7 +132,6 @@ public final class AnnotatedMethods implements JobFinder {
             throw new InvalidAnnotationException(
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
-        declareUnfencedLocks(annotated);
         return annotated.applyConditions(applying -> toCall(applying, method, targetClass));
     }
 
@@ -186,15 +185,8 @@ public final class AnnotatedMethods implements JobFinder {
         return call;
     }
 
-    private void declareUnfencedLocks(AnnotatedMethod annotated) {
-        annotated.declaredLocks().stream()
-                .filter(lock -> !lock.options().fenced())
-                .forEach(lock -> fencing.get().declareUnfenced(lock.name()));
-    }
-
     /** Adds the reasons why the method's locks cannot be fenced to {@code problems}. */
     void validateFencing(AnnotatedMethod annotated, Method method, Class<?> targetClass, List<String> problems) {
-        declareUnfencedLocks(annotated);
         LeaderMethod leader = annotated.leader();
         boolean isRequired = annotated.declaredLocks().stream().anyMatch(DeclaredLock::requiresFencing)
                 || (leader != null && Boolean.TRUE.equals(leader.fenced()));

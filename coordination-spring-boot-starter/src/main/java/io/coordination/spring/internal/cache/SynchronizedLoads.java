@@ -39,7 +39,7 @@ final class SynchronizedLoads {
 
     /** The short wait is repeated while the lock is busy. It limits the delay by a store that does not answer. */
     private static final LockOptions OPTIONS =
-            LockOptions.defaults().withLease(Duration.ofSeconds(10)).withWaitAtMost(Duration.ofSeconds(2));
+            LockOptions.builtIn().withLease(Duration.ofSeconds(10)).withWaitAtMost(Duration.ofSeconds(2));
 
     private static final Duration STORE_RETRY_DELAY = Duration.ofSeconds(10);
 

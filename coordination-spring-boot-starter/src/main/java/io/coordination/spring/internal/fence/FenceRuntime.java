@@ -17,8 +17,6 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -58,9 +56,6 @@ public final class FenceRuntime
     private final Consumer<Lease> retainer;
     private final boolean isDefault;
     private final WarningLimit warnings = new WarningLimit();
-
-    /** The locks for which an annotation switches fencing off. */
-    private final Set<String> unfencedNames = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable TokenRaiser raiser;
     private volatile @Nullable ThreadLeases threadLeases;
@@ -175,20 +170,6 @@ public final class FenceRuntime
             ThreadTransaction transaction,
             List<FenceableLease> leases,
             BiConsumer<TransactionFence, List<FenceableLease>> add) {
-        for (FenceableLease lease : leases) {
-            if (!transaction.isReadOnly()
-                    && transaction.connection() != null
-                    && lease.ignoresConfiguredFencing()
-                    && !unfencedNames.contains(lease.resource().name())
-                    // The starter's own locks
-                    && !lease.resource().name().startsWith("coordination-")) {
-                warnOnce(
-                        lease,
-                        "is configured as fenced, but a transaction runs under it with unfenced LockOptions, and"
-                                + " can lose an update. Start from DistributedLockManager.optionsFor instead of"
-                                + " LockOptions.defaults(), or set coordination.locks.names.<name>.fenced=false.");
-            }
-        }
         List<FenceableLease> fenced = fenced(leases);
         TransactionFence fence = fenced.isEmpty() ? null : TransactionFence.of(raiser(), transaction, this);
         if (fence != null) {
@@ -267,11 +248,6 @@ public final class FenceRuntime
             return "only the starter's own DistributedLockManager fences transactions.";
         }
         return raiser().database.findObstacle();
-    }
-
-    @Override
-    public void declareUnfenced(String lockName) {
-        unfencedNames.add(lockName);
     }
 
     @Override

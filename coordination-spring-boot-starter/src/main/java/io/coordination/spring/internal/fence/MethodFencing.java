@@ -31,9 +31,6 @@ public interface MethodFencing {
     /** Adds the reasons why the method cannot be fenced although it asks for that. Called at startup. */
     void validate(FencedMethod method, List<String> problems);
 
-    /** Notes that an annotated method uses the lock without fencing, so that this causes no warning. */
-    default void declareUnfenced(String lockName) {}
-
     /**
      * Returns a callback to run before each call, or null if the method needs none. The callback returns an action
      * to run after the call.

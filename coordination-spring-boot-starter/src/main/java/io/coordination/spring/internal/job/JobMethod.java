@@ -6,7 +6,6 @@ import io.coordination.job.JobNotStartedException;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobTick;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
-import io.coordination.spring.internal.annotation.ExplicitAttributesReader;
 import io.coordination.spring.internal.annotation.MethodCall;
 import io.coordination.spring.internal.annotation.MethodNames;
 import io.coordination.spring.internal.lock.DeclaredLock;
@@ -15,6 +14,7 @@ import io.coordination.spring.job.JobFinder;
 import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.job.ScheduledCalls;
 import io.coordination.spring.job.ScheduledMethod;
+import io.coordination.spring.method.ConfiguredLocks;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -51,13 +51,16 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
 
         SchedulerLock annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
+        Integer catchUp = attributes.readNumber("catchUp", annotation.catchUp(), value -> {});
         JobSettings baseSettings = JobSettings.of(lock.options().lease())
+                // A job that proceeds without the store has not missed its tick
+                .withRunsMissedTick(catchUp == null && lockedMethod.onStoreFailure() != OnStoreFailure.PROCEED)
                 .withFiresWithoutStore(lockedMethod.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.tryCreate(
                 "",
                 () -> baseSettings
                         .withRetriesAfterCrash(annotation.retriesAfterCrash())
-                        .withCatchUp(annotation.catchUp()));
+                        .withCatchUp(Objects.requireNonNullElse(catchUp, 0)));
         if (AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
                 .isEmpty()) {
             if (annotation.retriesAfterCrash() > 0 || annotation.catchUp() > 0) {
@@ -80,11 +83,7 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
         if (lock.key() != null) {
             name += " " + lock.key().evaluateKeys(new UnstartedInvocation(method));
         }
-        // A job that proceeds without the store has not missed its tick
-        boolean mayRunLate = locked.onStoreFailure() != OnStoreFailure.PROCEED
-                && !ExplicitAttributesReader.of(locked.method(), SchedulerLock.class)
-                        .contains("catchUp");
-        return new JobFinder.Job(name, settings.withRunsMissedTick(mayRunLate), false);
+        return new JobFinder.Job(name, settings, false);
     }
 
     private record UnstartedInvocation(ScheduledMethod scheduled) implements MethodInvocation {
@@ -117,7 +116,7 @@ public record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings sett
 
     /** Begins a scheduled call by claiming its tick. Returns the tick, or null if the call must be skipped. */
     public @Nullable JobTick begin(ScheduledCall call) {
-        JobTick tick = call.begin(lock.jobLimits());
+        JobTick tick = call.begin(ConfiguredLocks.jobLimits(lock.options()));
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }

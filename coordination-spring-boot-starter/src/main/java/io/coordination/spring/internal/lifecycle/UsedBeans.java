@@ -15,7 +15,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Finds the beans of the features that the application uses. With {@code coordination.on-demand}, the starter's beans are lazy, and a feature is in use once its bean has been created. Otherwise, every feature is in use. Thread-safe.
+ * Finds the beans of the features that the application uses. The starter's beans are lazy, and a feature is in use once its
+ * bean has been created. Thread-safe.
  */
 public final class UsedBeans implements BeanFactoryPostProcessor, BeanPostProcessor {
 

@@ -46,8 +46,7 @@ public record ExpectedUse(ConfigurableListableBeanFactory beans, Environment env
             List.of(MemberChange.class, MemberLeft.class, ConnectionStatus.class);
 
     public boolean needsLinks(CoordinationProperties properties) {
-        return !properties.onDemand()
-                || !properties.peers().members().isEmpty()
+        return !properties.peers().members().isEmpty()
                 || !properties.election().groups().isEmpty()
                 || !properties.messages().durableTopics().isEmpty()
                 || properties.websocket().spanInstances()

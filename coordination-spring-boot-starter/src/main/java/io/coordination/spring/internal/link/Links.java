@@ -68,7 +68,7 @@ public final class Links {
                             + " Generate a longer coordination.peers.secret with: openssl rand -base64 32",
                     Secret.SHORTEST);
         }
-        return new LinkSecurity(secret, sslEngineFactory, null);
+        return new LinkSecurity(secret, sslEngineFactory);
     }
 
     private static @Nullable InetAddress address(Peers peers) {

@@ -4,7 +4,6 @@ import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WhenBusy;
 import io.coordination.annotation.WithLock;
-import io.coordination.job.HoldLimits;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
@@ -32,7 +31,6 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * @param condition null if every call takes the lock
  * @param isSchedulerLock whether the annotation is a {@code @SchedulerLock}
  * @param requiresFencing whether fencing is set for this lock, rather than for all locks
- * @param jobLimits the limits of a run, if the method is a job
  */
 public record DeclaredLock(
         String name,
@@ -43,8 +41,7 @@ public record DeclaredLock(
         WhenBusy whenBusy,
         OnStoreFailure onStoreFailure,
         boolean isSchedulerLock,
-        boolean requiresFencing,
-        HoldLimits jobLimits) {
+        boolean requiresFencing) {
 
     /** Returns the resources for a call. The result is empty if the key evaluates to an empty collection. */
     List<Resource> resources(MethodInvocation invocation) {
@@ -100,31 +97,23 @@ public record DeclaredLock(
         LockSettings settings = isSchedulerLock
                 ? configuredLocks.resolveJobSettings(name, annotated)
                 : configuredLocks.resolveSettings(name, annotated);
-        LockOptions options = Objects.requireNonNullElse(
-                attributes.tryCreate(
-                        "the settings of coordination.locks for \"" + name + "\": ",
-                        () -> settings.withDefaults(LockOptions.defaults())),
-                LockOptions.defaults());
+        LockOptions own = configuredLocks.ownSettings(name, annotated).options();
         return new DeclaredLock(
                 name,
                 hasDefaultName,
                 key,
                 CallExpression.read(
                         ExpressionText.CONDITION, "lock \"" + name + "\"", annotation.condition(), attributes),
-                // The manager would prefer these retries to a configured wait, which here takes precedence
-                options.waitAtMost() != null && annotated.maxRetries() != null
-                        ? options.withMaxRetries(LockOptions.defaults().maxRetries())
-                        : options,
+                settings.options(),
                 Objects.requireNonNullElse(settings.whenBusy(), WhenBusy.FAIL),
                 Objects.requireNonNullElse(settings.onStoreFailure(), OnStoreFailure.FAIL),
                 isSchedulerLock,
-                Boolean.TRUE.equals(configuredLocks.ownSettings(name, annotated).fenced()),
-                configuredLocks.jobLimits(name, annotated, options));
+                own.orElse(LockOptions.defaults().withFenced(false)).fenced());
     }
 
     private static LockSettings readSettings(WithLock annotation, AnnotationAttributes attributes) {
         LockOptions defaults = LockOptions.defaults();
-        return new LockSettings(
+        return LockSettings.of(
                 attributes.readDuration("lease", annotation.lease(), defaults::withLease),
                 attributes.readDuration("waitAtMost", annotation.waitAtMost(), defaults::withWaitAtMost),
                 attributes.readDuration("retryInterval", annotation.retryInterval(), defaults::withRetryInterval),

@@ -12,21 +12,20 @@ import io.coordination.spring.internal.store.MissingStore;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The synchronizer that the application gets. It applies the configuration, and opens the links on their first use.
  * The starter's own messages have the type {@link Body}, and need neither options nor a store.
  *
- * @param isConfigured whether a subscriber already has its final options
+ * @param topicOptions returns the configured options of a topic
  * @param links null if they start with the application
  * @param isJoining whether this instance has yet to join the others for the first time
  */
 record ConfiguredSynchronizer(
         CrossInstanceSynchronizer target,
-        SubscriberDefaults defaults,
-        Predicate<Subscriber<?>> isConfigured,
+        Function<String, SubscriberOptions> topicOptions,
         @Nullable MissingStore missingStore,
         @Nullable StartGate links,
         BooleanSupplier isJoining)
@@ -53,7 +52,9 @@ record ConfiguredSynchronizer(
         if (!isOwn) {
             requireStore();
         }
-        Subscriber<?> configured = isOwn || isConfigured.test(subscriber) ? subscriber : defaults.applyTo(subscriber);
+        Subscriber<?> configured = isOwn
+                ? subscriber
+                : subscriber.withOptions(subscriber.options().orElse(optionsFor(subscriber.topic())));
         awaitLinks();
         return target.subscribe(configured);
     }
@@ -72,7 +73,7 @@ record ConfiguredSynchronizer(
 
     @Override
     public SubscriberOptions optionsFor(String topic) {
-        return defaults.optionsFor(topic);
+        return topicOptions.apply(topic);
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.coordination.durable.OncePerApplication;
 import io.coordination.spring.internal.annotation.AnnotatedBean;
 import io.coordination.spring.internal.annotation.AnnotationAttributes;
 import io.coordination.spring.internal.annotation.CallExpression;
-import io.coordination.spring.internal.annotation.ExplicitAttributesReader;
 import io.coordination.spring.internal.annotation.Signatures;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.lang.reflect.Method;
@@ -19,10 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
@@ -31,7 +27,6 @@ import org.springframework.util.ClassUtils;
 /** Reads the {@code @CausalListener} methods at startup, and registers them as subscribers. Not thread-safe. */
 public final class ListenerMethods {
 
-    private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
     private static final boolean HAS_JDBC =
             ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", ListenerMethods.class.getClassLoader());
 
@@ -130,22 +125,12 @@ public final class ListenerMethods {
                 annotation.oncePerApplication() ? new ListenerMethod.Once(listener, key) : listener;
         MessageHandler<Object> withTransaction =
                 HAS_JDBC && (annotation.oncePerApplication() || annotation.exactlyOnce())
-                        ? new ListenerTransactions(
-                                        beanFactory, method, targetClass, mismatch -> report(name, mismatch, problems))
+                        ? new ListenerTransactions(beanFactory, method, targetClass, problems::add)
                                 .declare(name, handler, options.inbox())
                         : handler;
         return attributes.tryCreate(
                 "",
                 () -> new Subscriber<>(name, topic, parameters.payloadType(), withTransaction, options, null, null));
-    }
-
-    private void report(String listener, String transactionMismatch, List<String> problems) {
-        SubscriberRegistry registry = registry();
-        if (registry != null && registry.hasStrictTransactions()) {
-            problems.add(transactionMismatch);
-        } else {
-            log.warn("The @Transactional of the listener \"{}\" cannot be honored: {}", listener, transactionMismatch);
-        }
     }
 
     private void validateOncePerApplication(CausalListener annotation, String topic, List<String> problems) {
@@ -167,30 +152,11 @@ public final class ListenerMethods {
         }
     }
 
-    /**
-     * A listener that runs once per application has different defaults, so an attribute applies only if it is set
-     * explicitly.
-     */
-    private static SubscriberOptions oncePerApplicationOptions(SubscriberOptions declared, Method method) {
-        Set<String> explicitAttributes = ExplicitAttributesReader.of(method, CausalListener.class);
-        SubscriberOptions defaults = SubscriberOptions.defaults();
-        SubscriberOptions effectiveOptions = OncePerApplication.DEFAULTS.withTimeout(declared.timeout());
-        if (explicitAttributes.contains("concurrency") || declared.concurrency() != defaults.concurrency()) {
-            effectiveOptions = effectiveOptions.withConcurrency(declared.concurrency());
-        }
-        return setsAttempts(declared, method) ? effectiveOptions.withAttempts(declared.attempts()) : effectiveOptions;
-    }
-
-    private static boolean setsAttempts(SubscriberOptions declared, Method method) {
-        return declared.attempts() != SubscriberOptions.defaults().attempts()
-                || ExplicitAttributesReader.of(method, CausalListener.class).contains("attempts");
-    }
-
     private SubscriberOptions readOptions(
             CausalListener annotation, AnnotationAttributes attributes, List<String> problems) {
         SubscriberOptions options = SubscriberOptions.defaults();
-        Integer concurrency = attributes.validate("concurrency", annotation.concurrency(), options::withConcurrency);
-        Integer attempts = attributes.validate("attempts", annotation.attempts(), options::withAttempts);
+        Integer concurrency = attributes.readNumber("concurrency", annotation.concurrency(), options::withConcurrency);
+        Integer attempts = attributes.readNumber("attempts", annotation.attempts(), options::withAttempts);
         Duration timeout = attributes.readDuration("timeout", annotation.timeout(), options::withTimeout);
         if (concurrency != null) {
             options = options.withConcurrency(concurrency);
@@ -202,13 +168,7 @@ public final class ListenerMethods {
             options = options.withTimeout(timeout);
         }
         if (annotation.oncePerApplication()) {
-            return oncePerApplicationOptions(options, attributes.method());
-        }
-        SubscriberRegistry registry = registry();
-        if (registry != null
-                && registry.defaultAttempts() != options.attempts()
-                && !setsAttempts(options, attributes.method())) {
-            options = options.withAttempts(registry.defaultAttempts());
+            return options.orElse(OncePerApplication.DEFAULTS);
         }
         if (annotation.exactlyOnce()) {
             Inbox inbox = beanFactory.getBeanProvider(Inbox.class).getIfUnique();

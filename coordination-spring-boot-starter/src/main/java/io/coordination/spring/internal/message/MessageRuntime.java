@@ -5,6 +5,7 @@ import io.coordination.causal.MessageObserver;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Publishing;
 import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
 import io.coordination.causal.SynchronizerBuilder;
 import io.coordination.causal.internal.Messaging;
 import io.coordination.causal.internal.Pausable;
@@ -84,7 +85,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     private final Parts parts;
     private final SubscriberTypes types;
     private final SingletonSupplier<TopicSettings> topics;
-    private final SubscriberDefaults defaults;
+    private final SubscriberOptions forAllTopics;
     private final List<Subscriber<?>> subscribers = new CopyOnWriteArrayList<>();
     private final Queue<Subscriber<?>> unsubscribed = new ConcurrentLinkedQueue<>();
     private volatile Consumer<String> durableTopicSetup = topic -> {};
@@ -110,9 +111,10 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         this.messaging = messaging;
         this.links = links;
         this.parts = parts;
-        this.types = new SubscriberTypes(parts.codec()::getIfUnique, messaging.policy());
+        this.types = new SubscriberTypes(parts.codec()::getIfUnique, messaging);
         this.topics = SingletonSupplier.of(() -> new TopicSettings(settings, environment));
-        this.defaults = new SubscriberDefaults(settings.attempts(), topics::obtain);
+        this.forAllTopics =
+                SubscriberOptions.defaults().withAttempts(settings.attempts()).asConfigured();
         durableTopics.addAll(expectedTopics);
         durableTopics.removeAll(settings.publishing().keySet());
         durableTopics.addAll(settings.durableTopics());
@@ -146,7 +148,8 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         for (Subscriber<?> next = unsubscribed.poll(); next != null; next = unsubscribed.poll()) {
             warnIfNodeIdIsRandom(next);
             try {
-                synchronizer.subscribe(next.withOptions(topics.obtain().configure(next.topic(), next.options())));
+                synchronizer.subscribe(next.withOptions(
+                        topics.obtain().configure(next.topic(), next.options().orElse(forAllTopics))));
             } catch (RuntimeException failure) {
                 if (startedSynchronizer == null) {
                     // The start is repeated
@@ -181,9 +184,6 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         if (!durableTopics.contains(topic) && settings.publishing().containsKey(topic)) {
             return describeNotDurable(topic);
         }
-        if (durable.tableProblem() != null) {
-            return "oncePerApplication requires the tables for durable topics. " + durable.tableProblem();
-        }
         return !parts.hasTransactionManager().getAsBoolean()
                 ? "oncePerApplication requires a transaction manager for the outbox's DataSource."
                         + " Define one, or mark it as primary."
@@ -217,16 +217,6 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         return types.findProblem(subscriber, type);
     }
 
-    @Override
-    public int defaultAttempts() {
-        return settings.attempts();
-    }
-
-    @Override
-    public boolean hasStrictTransactions() {
-        return settings.strictTransactions();
-    }
-
     // ---- building the synchronizer
 
     /** Sets the action that prepares the tables for a topic that a listener makes durable. */
@@ -241,22 +231,13 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         return publishing;
     }
 
-    /** Tells the builder of topics that become durable later. One that is so elsewhere is followed, or gets a warning. */
-    public void findDurableTopics(
-            SynchronizerBuilder builder, @Nullable StoredTopics stored, @Nullable DurableTopics durable) {
-        if (stored != null && durable != null && settings.followDurableTopics()) {
+    /** Tells the builder of topics that become durable later, here or on another instance. */
+    public void findDurableTopics(SynchronizerBuilder builder, @Nullable StoredTopics stored, DurableTopics durable) {
+        if (stored != null) {
             stored.follow(durable::add);
-            builder.durableIf((topic, options) ->
-                    durableTopics.contains(topic) || stored.isFollowed(topic, options.waitAtMost()));
-        } else if (stored != null || durable != null) {
-            builder.durableIf((topic, options) -> {
-                boolean isOwn = durableTopics.contains(topic);
-                if (!isOwn && stored != null) {
-                    stored.warnIfContained(topic);
-                }
-                return isOwn;
-            });
         }
+        builder.durableIf((topic, options) ->
+                durableTopics.contains(topic) || (stored != null && stored.isFollowed(topic, options.waitAtMost())));
     }
 
     /**
@@ -274,8 +255,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
         ownBroadcast = broadcast;
         return new ConfiguredSynchronizer(
                 decorator.apply(broadcast),
-                defaults,
-                subscriber -> subscribers.stream().map(Subscriber::name).anyMatch(subscriber.name()::equals),
+                topic -> topics.obtain().configure(topic, forAllTopics),
                 missingStore,
                 startsOnFirstUse ? links : null,
                 () -> startedSynchronizer == null || !joined.isDone());
@@ -295,8 +275,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
     @Override
     public void register(Lifecycles lifecycles) {
         // Following a topic needs a free connection, which a first publisher in a transaction might not leave
-        StoredTopics stored =
-                settings.followDurableTopics() ? parts.storedTopics().getIfAvailable() : null;
+        StoredTopics stored = parts.storedTopics().getIfAvailable();
         if (stored != null && !stored.readAtStartup().isEmpty()) {
             createSynchronizers();
         }
@@ -352,7 +331,7 @@ public final class MessageRuntime implements FeatureRuntime, SubscriberRegistry 
 
     private void addBean(Subscriber<?> subscriber) {
         requireValid(subscriber);
-        subscribe(defaults.applyTo(subscriber));
+        subscribe(subscriber);
     }
 
     private CompletionStage<?> pause() {

@@ -1,9 +1,9 @@
 package io.coordination.spring.internal.message;
 
+import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.runtime.internal.Futures;
-import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.Collections;
@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,26 +36,45 @@ public final class StoredTopics {
     private static final Duration MAX_WAIT_OF_PUBLISHER = Duration.ofSeconds(1);
     private static final Duration MAX_WAIT_AT_STARTUP = Duration.ofSeconds(5);
 
-    /** Bounds the topics that wait to be checked while the database does not respond. */
-    private static final int MAX_PENDING_CHECKS = 100;
-
     private final Supplier<Set<String>> query;
     private final TimeSource time;
     private final Executor workers = Workers.onDemand("coordination-topics");
-    private final WarningLimit warnings = new WarningLimit();
     private final AtomicReference<@Nullable Read> lastRead = new AtomicReference<>();
     private final Set<String> followedTopics = ConcurrentHashMap.newKeySet();
     private volatile Set<String> topics = Set.of();
     private volatile @Nullable Consumer<String> follower;
 
     /** @param isAwaited whether publishers wait for it, because the list before it was missing or too old */
-    private record Read(
-            long startedAt, boolean isAwaited, CompletableFuture<@Nullable Void> done, Set<String> pendingTopics) {}
+    private record Read(long startedAt, boolean isAwaited, CompletableFuture<@Nullable Void> done) {}
 
     /** @param query reads the topics; may block and throw */
     public StoredTopics(Supplier<Set<String>> query, TimeSource time) {
         this.query = query;
         this.time = time;
+    }
+
+    /**
+     * Returns the topics of a cluster. Fails if it has none although its former name has some, whose messages would be
+     * left behind.
+     *
+     * @param query reads the topics of a cluster; may block and throw
+     */
+    public static StoredTopics of(
+            Function<String, Set<String>> query, String cluster, @Nullable String formerCluster, TimeSource time) {
+        StoredTopics current = new StoredTopics(() -> query.apply(cluster), time);
+        if (formerCluster != null
+                && current.readAtStartup().isEmpty()
+                && !new StoredTopics(() -> query.apply(formerCluster), time)
+                        .readAtStartup()
+                        .isEmpty()) {
+            throw new SetupException(
+                    "coordination.peers.cluster",
+                    null,
+                    "The durable topics of this application are stored under the cluster \"" + formerCluster
+                            + "\", but its store now selects the cluster \"" + cluster
+                            + "\". Set coordination.peers.cluster=" + formerCluster + " to keep their messages.");
+        }
+        return current;
     }
 
     /** Returns the topics at startup. They are empty if the database does not respond in time. */
@@ -94,29 +114,6 @@ public final class StoredTopics {
         return followedTopics.contains(topic);
     }
 
-    /** Warns once if the topic is durable elsewhere. Never waits. */
-    public void warnIfContained(String topic) {
-        Read read = refresh();
-        if (read.done().isDone()) {
-            warnOnce(topic);
-        } else if (read.pendingTopics().size() < MAX_PENDING_CHECKS
-                && read.pendingTopics().add(topic)) {
-            Object unused = read.done().thenRun(() -> warnOnce(topic));
-        }
-    }
-
-    private void warnOnce(String topic) {
-        if (topics.contains(topic) && warnings.once(topic)) {
-            log.warn(
-                    "The topic \"{}\" is durable on other instances, but not on this one. Its messages from this"
-                            + " instance are lost while no listener runs, and may be handled although their transaction"
-                            + " is rolled back. Set coordination.messages.topics[{}].publish=durable, or"
-                            + " coordination.messages.follow-durable-topics=true.",
-                    topic,
-                    topic);
-        }
-    }
-
     /** Begins to read the list, unless that is in progress or has just happened. */
     private Read refresh() {
         long now = time.nanos();
@@ -124,11 +121,7 @@ public final class StoredTopics {
         if (last != null && (!last.done().isDone() || now - last.startedAt() < REFRESH_AFTER_NANOS)) {
             return last;
         }
-        Read next = new Read(
-                now,
-                last == null || now - last.startedAt() > MAX_AGE_NANOS,
-                new CompletableFuture<>(),
-                ConcurrentHashMap.newKeySet());
+        Read next = new Read(now, last == null || now - last.startedAt() > MAX_AGE_NANOS, new CompletableFuture<>());
         if (!lastRead.compareAndSet(last, next)) {
             return Objects.requireNonNull(lastRead.get());
         }

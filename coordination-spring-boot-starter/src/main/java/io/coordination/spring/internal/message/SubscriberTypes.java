@@ -3,10 +3,10 @@ package io.coordination.spring.internal.message;
 import io.coordination.causal.PayloadCodec;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.internal.DeclaredType;
+import io.coordination.causal.internal.Messaging;
 import io.coordination.causal.internal.PayloadChecks;
 import io.coordination.causal.internal.TypeNames;
 import io.coordination.channel.Body;
-import io.coordination.work.internal.TypePolicy;
 import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.ResolvableType;
 
 /** Checks at startup that the payload types of the subscribers can be read completely, and told apart. */
-record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy) {
+record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, Messaging messaging) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.types");
 
@@ -33,7 +33,7 @@ record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy
             // Validates the names
             DeclaredType declared = new DeclaredType(type);
             if (checks != null) {
-                checks.findProblems(declared.type).report("The listener \"" + subscriber + "\"", policy);
+                checks.findProblems(declared.type).report("The listener \"" + subscriber + "\"", messaging::warnOnce);
             }
             return null;
         } catch (IllegalArgumentException refused) {
@@ -60,16 +60,13 @@ record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy
                 log.warn(
                         "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by"
                                 + " their properties. The listeners {} may receive messages of another type and read them as"
-                                + " their own. {}",
+                                + " their own. Declare classes with different names, or name them with @MessageType.",
                         topic,
                         ambiguous.stream().map(Type::getTypeName).sorted().toList(),
                         all.stream()
                                 .filter(subscriber -> ambiguous.contains(subscriber.type()))
                                 .map(Subscriber::name)
-                                .toList(),
-                        policy.isStrict()
-                                ? "Declare classes with different names, or name them with @MessageType."
-                                : "Set coordination.strict-types=true, so that their names count.");
+                                .toList());
             }
         });
     }
@@ -82,7 +79,9 @@ record SubscriberTypes(Supplier<@Nullable PayloadCodec> codec, TypePolicy policy
         PayloadCodec known = codec.get();
         return !one.isAssignableFrom(other)
                 && !other.isAssignableFrom(one)
-                && !(policy.isStrict() && (haveOtherNames || first.excludes(second) || second.excludes(first)))
+                && !haveOtherNames
+                && !first.excludes(second)
+                && !second.excludes(first)
                 && (known == null || known.otherKind(first.type, second.type) == null);
     }
 }

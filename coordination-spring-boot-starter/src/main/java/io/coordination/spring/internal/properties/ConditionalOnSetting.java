@@ -14,7 +14,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Like {@code @ConditionalOnProperty}, but consistent with how {@link CoordinationProperties} is bound: an empty value
- * counts as missing, a missing value is looked up in the {@link DefaultsTable}, surrounding whitespace is ignored, and
+ * counts as missing,  surrounding whitespace is ignored, and
  * {@code no}, {@code off} and {@code 0} are false.
  */
 @Retention(RetentionPolicy.RUNTIME)

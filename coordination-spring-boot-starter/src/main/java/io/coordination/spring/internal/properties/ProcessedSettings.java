@@ -22,7 +22,7 @@ public final class ProcessedSettings implements BeanFactoryPostProcessor {
 
         public static Decision of(Setting setting, Environment environment) {
             List<String> found = setting.read(environment);
-            return new Decision(setting, setting.matches(found), setting.describeValue(found, environment));
+            return new Decision(setting, setting.matches(found), Setting.describeValue(found));
         }
     }
 

@@ -57,9 +57,7 @@ public final class PropertyNames {
     }
 
     private static Stream<ConfigurationPropertyName> listAllNames(ConfigurationPropertyName keySource) {
-        return Stream.concat(
-                listNamesUnder(ROOT, ResolvableType.forClass(CoordinationProperties.class), keySource),
-                Stream.of(DefaultsTable.PROPERTY));
+        return listNamesUnder(ROOT, ResolvableType.forClass(CoordinationProperties.class), keySource);
     }
 
     /**

@@ -55,7 +55,6 @@ final class PropertyReader extends AbstractBindHandler {
 
     private final Map<ConfigurationPropertyName, String> problems;
     private final PlaceholdersResolver placeholders;
-    private final ConfigurationPropertySource defaults;
     private final ListableBeanFactory beans;
     private final NoUnboundElementsBindHandler unboundElementsHandler =
             new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
@@ -73,18 +72,15 @@ final class PropertyReader extends AbstractBindHandler {
      *
      * @param problems collects the problems by property; complete by the time {@code parent} is notified that binding
      *     has finished
-     * @param defaults the selected {@link DefaultsTable}, which is also the last source of the binder
      */
     PropertyReader(
             BindHandler parent,
             Map<ConfigurationPropertyName, String> problems,
             PlaceholdersResolver placeholders,
-            ConfigurationPropertySource defaults,
             ListableBeanFactory beans) {
         super(parent);
         this.problems = problems;
         this.placeholders = placeholders;
-        this.defaults = defaults;
         this.beans = beans;
     }
 
@@ -92,6 +88,10 @@ final class PropertyReader extends AbstractBindHandler {
     public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
         unboundElementsHandler.onStart(name, target, context);
         ConfigurationProperty property = find(name, context);
+        if (property == null && typeOf(target) == Store.class) {
+            // Spring Boot would bind the declared default without calling this handler
+            throw new EmptyValueException();
+        }
         if (property == null || context.getDepth() == 0 || !shouldUseDefault(property, typeOf(target))) {
             return super.onStart(name, target, context);
         }
@@ -145,7 +145,7 @@ final class PropertyReader extends AbstractBindHandler {
         return beans.containsBeanDefinition("coordinationRedisLeaseStore") ? Store.REDIS : value;
     }
 
-    /** Spring Boot ignores the value of a section if any source, such as the defaults v2, has a property under it. */
+    /** Spring Boot ignores the value of a section if any source has a property under it. */
     private void warnOfIgnoredValue(ConfigurationPropertyName section, BindContext context) {
         ConfigurationProperty property = find(section, context);
         if (property != null && !textOf(property).isBlank()) {
@@ -186,7 +186,7 @@ final class PropertyReader extends AbstractBindHandler {
             return super.onFailure(name, target, context, error);
         } else if (error instanceof EmptyValueException) {
             checkEmptyStore(name, target, context);
-            return resolveAutomaticStore(defaultOf(name, target));
+            return typeOf(target) == Store.class ? resolveAutomaticStore(Store.AUTO) : defaultOf(name, target);
         }
         markAsBound(name, target, context);
         ConfigurationProperty property = find(name, context);
@@ -215,7 +215,7 @@ final class PropertyReader extends AbstractBindHandler {
      */
     private void checkEmptyStore(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         if (typeOf(target) == Store.class) {
-            findAll(name, sources(context).filter(source -> !source.equals(defaults)))
+            findAll(name, sources(context))
                     .filter(overridden -> !textOf(overridden).isBlank())
                     .findFirst()
                     .ifPresent(overridden -> addProblem(
@@ -230,8 +230,8 @@ final class PropertyReader extends AbstractBindHandler {
 
     /** Returns the default value if there is one, so that a group whose properties are all empty is still created. */
     private @Nullable Object defaultOf(ConfigurationPropertyName name, Bindable<?> target) {
-        if (typeOf(target).isRecord() || defaults.getConfigurationProperty(name) != null) {
-            return new Binder(defaults).bindOrCreate(name, target, null);
+        if (typeOf(target).isRecord()) {
+            return new Binder().bindOrCreate(name, target, null);
         }
         DefaultValue defaultValue = target.getAnnotation(DefaultValue.class);
         return defaultValue == null || defaultValue.value().length == 0
@@ -259,19 +259,20 @@ final class PropertyReader extends AbstractBindHandler {
             if (!properties.peers().members().isEmpty()) {
                 MemberListValidator.check(context.getSources(), problems);
             }
-            checkDefaultsVersion(context);
+            checkRemovedProperties(context);
             checkNames(target, context);
         }
         super.onFinish(name, target, context, result);
     }
 
-    /** This property is not part of {@link CoordinationProperties}, because it is read before them. */
-    private void checkDefaultsVersion(BindContext context) {
-        ConfigurationProperty property = find(DefaultsTable.PROPERTY, context);
-        if (property != null) {
-            markAsBound(DefaultsTable.PROPERTY, Bindable.of(String.class), context);
-            if (!DefaultsTable.isValidVersion(textOf(property))) {
-                addProblem(DefaultsTable.PROPERTY, property, "The value must be one of v1, v2.");
+    private void checkRemovedProperties(BindContext context) {
+        for (RemovedProperty removed : RemovedProperty.ALL) {
+            ConfigurationProperty property = find(removed.name(), context);
+            if (property != null) {
+                markAsBound(removed.name(), Bindable.of(String.class), context);
+                if (!removed.accepts(textOf(property))) {
+                    addProblem(removed.name(), property, "The property was removed. " + removed.upgradeStep());
+                }
             }
         }
     }

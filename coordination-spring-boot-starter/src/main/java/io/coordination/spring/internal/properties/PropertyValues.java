@@ -32,9 +32,9 @@ final class PropertyValues {
      */
     static @Nullable Object parse(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
         String withoutLimit = text.strip().equalsIgnoreCase("none") ? name.toString() : "";
-        if (withoutLimit.matches("coordination\\.operations\\.(queue-timeout|deadline)")) {
+        if (withoutLimit.equals("coordination.operations.deadline")) {
             return null;
-        } else if (withoutLimit.equals("coordination.operations.timeout")) {
+        } else if (withoutLimit.matches("coordination\\.operations\\.(queue-)?timeout")) {
             // Null would select the default
             return OperationOptions.LONGEST;
         } else if (type == Duration.class) {

@@ -22,7 +22,7 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
 
     public static final Setting ENABLED = new Setting("coordination.enabled", true, List.of());
 
-    private static final Set<String> FALSE_VALUES = Set.of("false", "no", "off", "0");
+    static final Set<String> FALSE_VALUES = Set.of("false", "no", "off", "0");
     private static final String ELEMENTS = "[*]";
 
     /** Returns a setting that does not match if the property is missing. */
@@ -48,13 +48,8 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
         return name.replaceFirst("(\\[\\*]|\\.\\*)$", "");
     }
 
-    String describeValue(List<String> found, Environment environment) {
-        if (found.isEmpty()) {
-            return "not set";
-        }
-        boolean isDefault =
-                !name.contains("*") && valueOf(name, Binder.get(environment)).isEmpty();
-        return String.join(", ", found) + (isDefault ? " (from " + DefaultsTable.PROPERTY + ")" : "");
+    static String describeValue(List<String> found) {
+        return found.isEmpty() ? "not set" : String.join(", ", found);
     }
 
     List<String> read(Environment environment) {
@@ -68,7 +63,8 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
         } else if (name.contains("*")) {
             found = readEntries(environment);
         } else {
-            found = Stream.of(valueOf(name, environment));
+            found = Stream.of(
+                    normalize(Binder.get(environment).bind(name, String.class).orElseGet(() -> "")));
         }
         return found.filter(value -> !value.isBlank()).distinct().toList();
     }
@@ -85,17 +81,6 @@ public record Setting(String name, boolean matchIfMissing, List<String> values) 
                         ? entry.getLastElement(Form.ORIGINAL)
                         : normalize(binder.bind(entry.append(property), Bindable.of(String.class))
                                 .orElseGet(() -> "")));
-    }
-
-    /** Returns a single value in lower case, or an empty string if neither the application nor its defaults have one. */
-    public static String valueOf(String name, Environment environment) {
-        Binder application = Binder.get(environment);
-        String value = valueOf(name, application);
-        return value.isEmpty() ? valueOf(name, new Binder(DefaultsTable.selectedBy(application))) : value;
-    }
-
-    private static String valueOf(String name, Binder binder) {
-        return normalize(binder.bind(name, String.class).orElseGet(() -> ""));
     }
 
     private static String normalize(String value) {

@@ -22,7 +22,7 @@ public final class SettingOutcome extends ConditionOutcome {
     /** For beans that must exist exactly if the setting matches. */
     public static SettingOutcome of(Setting setting, Environment environment) {
         List<String> found = setting.read(environment);
-        String message = setting.property() + " is " + setting.describeValue(found, environment);
+        String message = setting.property() + " is " + Setting.describeValue(found);
         return new SettingOutcome(setting.matches(found), List.of(setting), message);
     }
 

@@ -105,17 +105,13 @@ public record StrictBindHandlerAdvisor(ConfigurableEnvironment environment, List
         PlaceholdersResolver placeholdersResolver = placeholdersResolver(sources);
         FormattingConversionService applicationConverters = new FormattingConversionService();
         ApplicationConversionService.addBeans(applicationConverters, beans, ConfigurationPropertiesBinding.VALUE);
-        ConfigurationPropertySource defaults = DefaultsTable.selectedBy(new Binder(sources, placeholdersResolver));
-        List<ConfigurationPropertySource> allSources = new ArrayList<>(variables.sources());
-        allSources.add(defaults);
         BindHandler handler = new PropertyReader(
                 new ValidationBindHandler(parent, new ProblemReporter(problems)),
                 problems,
                 placeholdersResolver,
-                defaults,
                 beans);
         return new Binder(
-                        allSources,
+                        variables.sources(),
                         placeholdersResolver,
                         List.of(applicationConverters, ApplicationConversionService.getSharedInstance()),
                         null,

@@ -14,10 +14,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
 
 /**
@@ -34,28 +30,13 @@ public final class TopicSettings {
 
     private final Map<String, Topic> topics;
     private final Set<String> durableTopics;
-    private final EnvironmentVariables variables;
     private final VariableNames variableNames;
-    private final Environment environment;
     private final WarningLimit warnings = new WarningLimit();
 
     public TopicSettings(MessageProperties properties, Environment environment) {
         topics = properties.topics();
         durableTopics = properties.durableTopics();
-        this.environment = environment;
-        variables = EnvironmentVariables.of(environment);
-        variableNames = variables.names(NamedSection.TOPICS);
-    }
-
-    /** Returns the keys of the entries that set {@code publish}. The bound properties do not tell {@code now} from a missing value. */
-    public List<String> entriesWithPublish() {
-        Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
-        return variables.entries(NamedSection.TOPICS).stream()
-                .filter(entry -> !binder.bind(entry.append("publish"), Bindable.of(String.class))
-                        .orElseGet(() -> "")
-                        .isBlank())
-                .map(entry -> entry.getLastElement(ConfigurationPropertyName.Form.ORIGINAL))
-                .toList();
+        variableNames = EnvironmentVariables.of(environment).names(NamedSection.TOPICS);
     }
 
     /** Returns the options with the settings of the topic applied. */

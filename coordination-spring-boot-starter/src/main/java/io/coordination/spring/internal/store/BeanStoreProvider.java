@@ -18,7 +18,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
 
 /**
- * Offers the beans of a built-in store. They stay beans, because released programs may inject them. Each is looked up on first use, as some need the node id, which depends on others.
+ * Offers the beans of a built-in store. Each is looked up on first use, as some need the node id, which depends on others.
  *
  * @param wakeUpsType the type of the store's bean for wake-ups
  * @param registryType the type of the store's bean for registrations and reservations

@@ -1,7 +1,6 @@
 package io.coordination.spring.internal.store;
 
 import io.coordination.jdbc.LockTable;
-import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.ConnectionGroup;
 import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.Database;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,8 +58,8 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
 
     public final ConnectionGroup ownConnections;
 
+    private final Consumer<DataSource> requireName;
     private final String journalTable;
-    private final boolean isOnDemand;
     private final boolean isStoreAutomatic;
     private final Map<DataSource, String> urls = new ConcurrentHashMap<>();
     private final ListableBeanFactory beans;
@@ -70,7 +70,8 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
 
     public DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
         this.jdbc = properties.jdbc();
-        this.isOnDemand = properties.onDemand();
+        this.requireName = dataSource -> MissingNameException.requireName(
+                "its database", () -> !isPrivate(dataSource), properties.jdbc().application(), properties, environment);
         this.journalTable = properties.operations().durable().table();
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
@@ -82,8 +83,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
                 jdbc.stateTable(),
                 jdbc.outboxTable(),
                 journalTable));
-        this.isStoreAutomatic =
-                Setting.valueOf("coordination.store", environment).equals("auto");
+        this.isStoreAutomatic = new Setting("coordination.store", true, List.of("auto")).matches(environment);
         this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.createDataSource(beans, environment));
     }
 
@@ -180,6 +180,13 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
         }
     }
 
+    private boolean isPrivate(DataSource dataSource) {
+        String url = urlOf(dataSource);
+        return DatabaseProduct.isPrivate(url)
+                || DatabaseProduct.isUnsupportedInMemory(url)
+                || (url.isEmpty() && isEmbedded(dataSource));
+    }
+
     /** Returns an empty string if the URL is unknown. */
     private String urlOf(DataSource dataSource) {
         return urls.computeIfAbsent(
@@ -220,9 +227,7 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
      * created.
      */
     private Connections connectionsForSetup(DataSource dataSource) {
-        return isOnDemand
-                ? PoolBypass.ofStore(ownConnections.of(dataSource), jdbc.lockTable())
-                : BorrowedConnections.ofCaller(dataSource);
+        return PoolBypass.ofStore(ownConnections.of(dataSource), jdbc.lockTable());
     }
 
     /** See {@link TableInitializer#requireCreated}. */
@@ -235,8 +240,12 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
         return mode == SchemaInitialization.ALWAYS || (mode == SchemaInitialization.EMBEDDED && isEmbedded(dataSource));
     }
 
-    /** Creates the tables of a feature if {@code initialize-schema} asks for that. Returns whether it does. */
+    /** Prepares a feature for its use. Creates its tables if {@code initialize-schema} asks for that, and returns whether it does. */
     public boolean createTables(Feature feature, DataSource dataSource) {
+        // Every application with a database has the table of fences, whether it uses it or not
+        if (feature != Feature.FENCE) {
+            requireName.accept(dataSource);
+        }
         SchemaInitialization mode = jdbc.initializeSchema();
         if (!mayCreateTables(dataSource)) {
             return false;
@@ -257,16 +266,16 @@ public final class DataSources implements FeatureRuntime, AutoCloseable {
 
     /** Whether the tables are created only when their feature is used, although the feature is always available. */
     boolean isCreatedOnUse(Feature feature) {
-        return isOnDemand && (feature == Feature.STATE || feature == Feature.INBOX);
+        return feature == Feature.STATE || feature == Feature.INBOX;
     }
 
     /**
-     * Checks the tables if {@code require-tables} asks for that. A database that does not respond passes, and so does a router, whose tenants may have the tables.
+     * Checks the tables. A database that does not respond passes, and so does a router, whose tenants may have the tables.
      *
      * @throws InvalidConfigurationPropertyValueException if they cannot be used
      */
     public void requireTables(Feature feature, DataSource dataSource) {
-        if (jdbc.requireTables() && !KnownDataSources.isRouted(dataSource)) {
+        if (!KnownDataSources.isRouted(dataSource)) {
             TableSet tables = tables(feature);
             Database database = new Database(
                     PoolBypass.ofStore(ownConnections.of(dataSource), tables.name()), DATABASE_TIMEOUT, tables);

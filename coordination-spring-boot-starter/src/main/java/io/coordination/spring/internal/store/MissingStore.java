@@ -17,6 +17,41 @@ public final class MissingStore implements LeaseStore {
 
     public static final String NAME = "none";
 
+    private static final String CHOICES = """
+
+
+            Choose where the instances keep their locks, in application.yml.
+
+            In a database. Add spring-boot-starter-jdbc and the driver:
+
+                spring.application.name: shop
+                spring.datasource:
+                  url: jdbc:postgresql://localhost/shop
+                  username: shop
+                  password: ${DATABASE_PASSWORD}
+                coordination.jdbc.initialize-schema: always
+
+            In Redis. Add spring-boot-starter-data-redis:
+
+                spring.application.name: shop
+                spring.data.redis.host: localhost
+
+            In three instances that vote, each with its own node-id:
+
+                coordination:
+                  node-id: a
+                  peers:
+                    secret: ${COORDINATION_SECRET}
+                    members:
+                      a: ws://host-a:8090
+                      b: ws://host-b:8090
+                      c: ws://host-c:8090
+
+            In this JVM, if there is only one instance, as in a test:
+
+                coordination.store: local
+            """;
+
     /** Thrown for a use of the missing store. */
     public static final class MissingStoreException extends CoordinationException implements PermanentFailure {
 
@@ -31,8 +66,7 @@ public final class MissingStore implements LeaseStore {
     public static MissingStoreException failure(String use) {
         return new MissingStoreException(
                 use + " needs a store, but the application has neither a DataSource nor a RedisConnectionFactory."
-                        + " Add spring-boot-starter-jdbc or spring-boot-starter-data-redis, or list the instances as voters in coordination.peers.members."
-                        + " If there is only one instance, as in a test, set coordination.store=local.");
+                        + CHOICES);
     }
 
     /** Fails if the properties already show a use. */

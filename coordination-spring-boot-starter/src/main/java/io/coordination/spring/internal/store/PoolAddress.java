@@ -35,7 +35,7 @@ public final class PoolAddress {
     }
 
     /** Whether the URL refers to an in-memory database in this JVM. Returns false if the URL is unknown. */
-    public static boolean hasEmbeddedUrl(DataSource pool) {
+    private static boolean hasEmbeddedUrl(DataSource pool) {
         SimpleDriverDataSource settings = readConnectionSettings(pool);
         if (settings == null || settings.getDriver() == null) {
             return false;

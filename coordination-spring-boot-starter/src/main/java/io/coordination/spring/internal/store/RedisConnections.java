@@ -21,6 +21,8 @@ public final class RedisConnections implements ApplicationListener<ContextClosed
     private @Nullable DedicatedRedisConnections dedicated;
 
     RedisConnections(CoordinationProperties properties, Environment environment, ApplicationContext context) {
+        MissingNameException.requireName(
+                "its Redis", () -> true, properties.redis().prefix(), properties, environment);
         this.redis = properties.redis();
         this.prefix = redis.effectivePrefix(environment);
         this.context = context;

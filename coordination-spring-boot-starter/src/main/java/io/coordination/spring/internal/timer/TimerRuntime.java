@@ -59,7 +59,7 @@ public record TimerRuntime(
     /** Returns the service, ready for use. */
     public TimerService service() {
         TimerService found = timers.getObject();
-        // With coordination.on-demand, the synchronizer has been neither created nor started
+        // The synchronizer may have been neither created nor started
         messages.createSynchronizers();
         found.topics.publisher();
         links.open();

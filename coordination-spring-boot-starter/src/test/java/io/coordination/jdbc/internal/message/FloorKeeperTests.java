@@ -7,6 +7,7 @@ import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.TopicLog;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.RealDatabase;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.Connections;
 import io.coordination.jdbc.internal.connection.OwnConnections;
@@ -16,12 +17,11 @@ import io.coordination.support.server.Postgres;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 @Tag("integration")
 class FloorKeeperTests {
@@ -32,14 +32,13 @@ class FloorKeeperTests {
     private static final String MOVE_FLOORS =
             "update coordination_outbox_cursor set seen_at = seen_at + ? where kind = 'FLOOR'";
     private static final String INSERT_BELOW_FLOOR =
-            "insert into coordination_outbox_log select ?, id, 0, 1, 'web/1', 1, null, null, '' from coordination_outbox_cursor where kind = 'HEAD'";
+            "insert into coordination_outbox_log select ?, id, 0, 1, 'web/1', 1, null, null, '', null from coordination_outbox_cursor where kind = 'HEAD'";
 
     @Test
     void messageIsFoundAfterTheClockWasSetBack() {
         DataSource database = Postgres.start();
-        new ResourceDatabasePopulator(
-                        new ClassPathResource(OutboxTable.SCRIPT), new ClassPathResource(JdbcDurableStore.SCRIPT))
-                .execute(database);
+        Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
+                .forEach(script -> RealDatabase.runScript(database, script, sql -> sql));
         JdbcTemplate jdbc = new JdbcTemplate(database);
         Connections connections = BorrowedConnections.ofCaller(database);
         DurableTables tables = new DurableTables(OUTBOX, "", OwnConnections.of(database), connections, connections);

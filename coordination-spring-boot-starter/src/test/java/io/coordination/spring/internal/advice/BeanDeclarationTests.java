@@ -403,8 +403,8 @@ class BeanDeclarationTests {
 
     @Test
     void lateBeansJoinFeaturesThatRunAlready(CapturedOutput output) {
-        GenericApplicationContext instance =
-                (GenericApplicationContext) applications.start("H2", List.of(), "coordination.on-demand=false");
+        GenericApplicationContext instance = (GenericApplicationContext)
+                applications.start("H2", List.of(), "coordination.election.groups.other.priority=1");
         instance.registerBean(Leading.class);
         instance.registerBean(Listener.class);
         instance.registerBean(OnceListener.class);

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -56,8 +55,8 @@ class StartupWarningsTests {
     @RegisterExtension
     final Applications applications = new Applications();
 
-    private void start(String defaults, Class<?>... beans) {
-        applications.start("NONE", List.of(beans), "coordination.store=local", "coordination.defaults=" + defaults);
+    private void start(Class<?>... beans) {
+        applications.start("NONE", List.of(beans), "coordination.store=local");
     }
 
     private static List<String> selfInvocations(CapturedOutput output) {
@@ -87,7 +86,7 @@ class StartupWarningsTests {
         new ApplicationContextRunner()
                 .withClassLoader(new FilteredClassLoader("org.springframework.jdbc"))
                 .withUserConfiguration(Documents.class, Applications.Base.class)
-                .withPropertyValues("coordination.store=local", "coordination.defaults=v2")
+                .withPropertyValues("coordination.store=local")
                 .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(MethodFencing.class));
 
         assertThat(output).containsOnlyOnce("is not fenced").contains("Documents.write is not fenced");
@@ -155,10 +154,9 @@ class StartupWarningsTests {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"v1", "v2"})
-    void callOnTheSameObjectIsReported(String defaults, CapturedOutput output) {
-        start(defaults, Mistaken.class);
+    @Test
+    void callOnTheSameObjectIsReported(CapturedOutput output) {
+        start(Mistaken.class);
 
         assertThat(selfInvocations(output))
                 .containsExactlyInAnyOrder(
@@ -217,7 +215,7 @@ class StartupWarningsTests {
 
     @Test
     void callUnderTheSameLockOrThroughTheProxyIsNotReported(CapturedOutput output) {
-        start("v2", Careful.class);
+        start(Careful.class);
 
         assertThat(selfInvocations(output)).isEmpty();
     }
@@ -259,10 +257,10 @@ class StartupWarningsTests {
 
     @Test
     void jobWithoutSchedulingIsReported(CapturedOutput output) {
-        start("v1", Invoices.class, Scheduling.class);
+        start(Invoices.class, Scheduling.class);
         assertThat(output).doesNotContain("never runs");
 
-        start("v1", Invoices.class);
+        start(Invoices.class);
         assertThat(output).containsPattern("Invoices.send\\(\\): this job never runs.*@EnableScheduling");
     }
 
@@ -283,10 +281,10 @@ class StartupWarningsTests {
 
     @Test
     void annotationOfShedLockIsReportedUnlessShedLockAppliesIt(CapturedOutput output) {
-        start("v1", WrongImport.class, ShedLock.class);
+        start(WrongImport.class, ShedLock.class);
         assertThat(output).doesNotContain("ShedLock is not enabled");
 
-        start("v1", WrongImport.class);
+        start(WrongImport.class);
         assertThat(output)
                 .containsPattern("WrongImport.send\\(\\) has ShedLock's @SchedulerLock.*io.coordination.annotation");
     }

@@ -22,7 +22,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
 
-@JsonTest(properties = "coordination.defaults=v2")
+@JsonTest
 @ContextConfiguration(classes = TestSliceTests.Orders.class)
 @AutoConfigureCoordination
 @DirtiesContext

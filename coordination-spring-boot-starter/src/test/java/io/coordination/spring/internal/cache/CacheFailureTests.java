@@ -74,8 +74,7 @@ class CacheFailureTests {
     @ValueSource(strings = {"MARIADB", "MYSQL"})
     void olderSnapshotIsNotCachedWithLinksThroughTheStore(String store) {
         CachingInstance reader = start(store, "coordination.peers.direct=false");
-        CachingInstance writer =
-                start(store, "coordination.peers.direct=false", "coordination.defaults=v1", "coordination.store=jdbc");
+        CachingInstance writer = start(store, "coordination.peers.direct=false");
         writer.jdbc().batchUpdate("create table price (cents int primary key)", "insert into price values (1)");
         Supplier<Integer> price = () -> reader.jdbc().queryForObject("select cents from price", Integer.class);
         awaitLinks(reader, writer);

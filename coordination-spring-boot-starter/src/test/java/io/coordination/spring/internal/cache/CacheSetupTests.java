@@ -381,7 +381,6 @@ class CacheSetupTests {
     @ParameterizedTest
     @CsvSource({
         "coordination.peers.enabled=false, Evictions need links",
-        "coordination.defaults=v1, no store is configured",
         "coordination.caches.names=price*, must be the exact name"
     })
     void settingThatWouldLeaveStaleEntriesFailsTheStart(String setting, String message) {

@@ -1,7 +1,6 @@
 package io.coordination.spring.internal.context;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
-import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -211,7 +210,9 @@ class TenantsTests {
         DataSource tenant = newDatabase(server);
         // Copies of the tables would accept rows that no instance reads
         deployments = new Deployments(tenant);
-        deployments.start(List.of(Sales.class), "coordination.on-demand=false").stop();
+        Instance installer = deployments.start(List.of(Sales.class));
+        installer.bean(SharedStates.class);
+        installer.stop();
         deployments.jdbc.execute("create table entry (text varchar(40) primary key)");
         pool.setDataSource(newDatabase(server));
         deployments = new Deployments(new DelegatingDataSource(pool) {
@@ -259,7 +260,7 @@ class TenantsTests {
     }
 
     @Test
-    void hibernateTenantsRequireAPropagator(CapturedOutput output) {
+    void hibernateTenantsRequireAPropagator() {
         deployments = new Deployments();
         LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
         factory.setDataSource(deployments.jdbc.getDataSource());
@@ -283,9 +284,6 @@ class TenantsTests {
             context.registerBean(Sales.class);
         };
 
-        deployments.start(beans, V1).stop();
-
-        assertThat(output).contains("Define a ContextPropagator bean");
         assertThatThrownBy(() -> deployments.start(beans)).hasMessageContaining("Define a ContextPropagator bean");
         assertThat(deployments
                         .start(beans.andThen(context -> context.registerBean(TenantPropagator.class)))

@@ -71,6 +71,6 @@ class JoinTests {
     void joinFailsWithoutAStore() {
         assertThatThrownBy(() -> applications.start("NONE", List.of(Feed.class)))
                 .rootCause()
-                .hasMessageContainingAll("needs a store", "voters");
+                .hasMessageContainingAll("needs a store", "members:");
     }
 }

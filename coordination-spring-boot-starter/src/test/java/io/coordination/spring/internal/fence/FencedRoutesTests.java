@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.fence;
 
-import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.LeaderOnly;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.SingletonTargetSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockServletContext;
@@ -145,9 +143,9 @@ class FencedRoutesTests {
     }
 
     @Test
-    void defaultsV1FenceOnlyALeaderThatAsksForIt() {
+    void withoutFencingByDefaultOnlyALeaderThatAsksIsFenced() {
         try (Shop old = startLeader(
-                V1,
+                "coordination.locks.fenced=false",
                 "coordination.election.groups.configured.priority=1",
                 "coordination.election.groups.fenced.priority=1")) {
             assertThat(isFenced(old, old.bean(Work.class)::asLeader)).isFalse();
@@ -204,28 +202,19 @@ class FencedRoutesTests {
     }
 
     @Test
-    void unfencedOptionsAreReportedOnceUnlessDeclared(CapturedOutput output) throws InterruptedException {
+    void onlyAnExplicitOptionTurnsFencingOff() throws InterruptedException {
         DistributedLockManager locks = shop.bean(DistributedLockManager.class);
+        Resource options = Resource.named("options");
+
         assertThat(isFenced(shop, shop.bean(Work.class)::unfenced)).isFalse();
-        locks.run(Resource.named("without-transaction"), LockOptions.defaults(), lease -> {});
-        for (String key : List.of("a", "b")) {
-            locks.run(
-                    Resource.of("options", key),
-                    LockOptions.defaults(),
-                    lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
-        }
-
-        assertThat(output.getAll())
-                .containsOnlyOnce("The lock options is")
-                .containsOnlyOnce("The lock without-transaction is")
-                .doesNotContain("is configured as fenced");
-
-        Resource changed = Resource.named("changed");
         locks.run(
-                changed,
-                locks.optionsFor(changed).withFenced(false),
+                options,
+                LockOptions.defaults().withFenced(false),
                 lease -> assertThat(isFenced(shop, Runnable::run)).isFalse());
-        assertThat(output.getAll()).contains("The lock changed is configured as fenced");
+        locks.run(
+                options,
+                LockOptions.defaults(),
+                lease -> assertThat(isFenced(shop, Runnable::run)).isTrue());
     }
 
     @Test

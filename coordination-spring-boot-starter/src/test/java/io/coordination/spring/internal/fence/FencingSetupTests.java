@@ -1,19 +1,18 @@
 package io.coordination.spring.internal.fence;
 
-import static io.coordination.spring.TestEnvironment.V1;
 import static io.coordination.spring.internal.fence.FencingRulesTests.deposit;
 import static io.coordination.spring.internal.fence.FencingRulesTests.fencedNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
 import io.coordination.jdbc.StoreSource;
-import io.coordination.jdbc.internal.fence.FenceDatabase;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
@@ -89,9 +88,10 @@ class FencingSetupTests {
     }
 
     @Test
-    void defaultsV1FenceOnlyWhatAsksForIt() {
+    void withoutFencingByDefaultOnlyALockThatAsksIsFenced() {
         DataSource database = Server.H2.createDatabase();
-        try (Shop shop = Shop.start(database, Access.JDBC, List.of(Accounts.class, Job.class), V1)) {
+        try (Shop shop = Shop.start(
+                database, Access.JDBC, List.of(Accounts.class, Job.class), "coordination.locks.fenced=false")) {
             deposit(shop, shop.createAccount());
 
             Shop.await(() -> !fencedNames(shop).isEmpty());
@@ -118,33 +118,19 @@ class FencingSetupTests {
         }
     }
 
-    @ParameterizedTest
-    @StoreSource(
-            value = {"POSTGRESQL", "MARIADB", "MYSQL"},
-            embeddedOnly = "POSTGRESQL")
-    void tableOfTheLastReleaseStillFences(Server server) throws InterruptedException {
-        DataSource database = server.createDatabase();
+    @Test
+    void outdatedTableIsRefusedBesideAnotherStore() {
+        DataSource database = Server.H2.createDatabase();
         Shop.start(database, Access.JDBC, List.of()).close();
         new JdbcTemplate(database).execute("alter table coordination_fence drop column used_at");
-        try (Shop shop = Shop.start(
-                database,
-                Access.JDBC,
-                List.of(Accounts.class),
-                "coordination.store=local",
-                "coordination.jdbc.initialize-schema=never")) {
-            long id = shop.createAccount();
-            deposit(shop, id);
-            shop.bean(FenceDatabase.class).sweep();
-            shop.outside.update("update coordination_fence set token = ?", Long.MAX_VALUE);
+        String[] properties = {"coordination.store=local", "coordination.jdbc.initialize-schema=never"};
 
-            assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> deposit(shop, id));
-            assertThat(shop.committedBalance(id)).isOne();
-
-            DistributedLockManager locks = shop.bean(DistributedLockManager.class);
-            try (Lease lost = locks.acquire(Resource.of("account", Long.toString(id)))) {
-                locks.revoke(lost.resource());
-                assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.inTransaction(() -> {}));
-            }
+        assertThatThrownBy(() -> Shop.start(database, Access.JDBC, List.of(Accounts.class), properties))
+                .hasMessageContaining("lacks the column used_at");
+        try (Shop shop = Shop.start(database, Access.JDBC, List.of(), properties)) {
+            assertThatThrownBy(() -> shop.bean(DistributedLockManager.class)
+                            .run(Resource.named("account"), lease -> shop.inTransaction(() -> {})))
+                    .hasMessageContaining("lacks the column used_at");
         }
     }
 

@@ -138,6 +138,9 @@ class DurableJpaTests {
                     beans.registerBean(
                             JpaTransactionManager.class, () -> new JpaTransactionManager(entityManagerFactory));
                 })
-                .run("--coordination.jdbc.initialize-schema=always", "--coordination.operations.concurrency=32");
+                .run(
+                        "--spring.application.name=shop",
+                        "--coordination.jdbc.initialize-schema=always",
+                        "--coordination.operations.concurrency=32");
     }
 }

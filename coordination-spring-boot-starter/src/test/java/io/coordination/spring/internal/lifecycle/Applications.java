@@ -24,7 +24,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Starts instances of one application with the defaults v2, set up as in the README. Closes them after each test. */
+/** Starts instances of one application , set up as in the README. Closes them after each test. */
 public final class Applications implements AfterEachCallback, AutoCloseable {
 
     @Configuration(proxyBeanMethods = false)

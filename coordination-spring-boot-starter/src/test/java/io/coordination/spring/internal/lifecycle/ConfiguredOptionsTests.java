@@ -2,8 +2,12 @@ package io.coordination.spring.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.DeadLetter;
+import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.lock.DistributedLockManager;
@@ -15,22 +19,16 @@ import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationOptions;
-import io.coordination.operation.Priority;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tests code that changes one option under the defaults v2. */
-@ExtendWith(OutputCaptureExtension.class)
+/** Tests that an option that code does not set takes its configured value. */
 @Tag("integration")
 @Timeout(60)
 class ConfiguredOptionsTests {
@@ -45,21 +43,43 @@ class ConfiguredOptionsTests {
     }
 
     @Test
-    void onlyLockOptionsFromTheFixedDefaultsGetAWarning(CapturedOutput log) throws InterruptedException {
+    void lockFromDefaultOptionsIsFenced() throws InterruptedException {
         ApplicationContext instance = start();
         DistributedLockManager locks = instance.getBean(DistributedLockManager.class);
-        locks.acquire(STOCK, locks.optionsFor(STOCK).withLease(Duration.ofSeconds(30)))
-                .close();
-        assertThat(log).doesNotContain("optionsFor");
+        LockOptions options = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(5));
 
-        LockOptions fixed = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(5));
-        locks.acquire(STOCK, fixed).close();
-        assertThat(log).contains("optionsFor");
-        locks.run(
-                STOCK,
-                fixed,
-                lease -> instance.getBean(TransactionTemplate.class).executeWithoutResult(status -> {}));
-        assertThat(log).containsOnlyOnce("optionsFor");
+        for (Resource lock : List.of(STOCK, Resource.named("unfenced"))) {
+            locks.run(
+                    lock,
+                    lock.equals(STOCK) ? options : options.withFenced(false),
+                    lease -> instance.getBean(TransactionTemplate.class).executeWithoutResult(status -> {}));
+        }
+
+        assertThat(applications.jdbc("H2").queryForList("select lock_name from coordination_fence", String.class))
+                .containsExactly("stock");
+    }
+
+    @Test
+    void lockTakesTheSettingsOfItsNameOnEveryRoute() throws Exception {
+        ApplicationContext instance =
+                start("coordination.locks.names.stock.permits=4", "coordination.locks.names.stock.lease=1h");
+        DistributedLockManager locks = instance.getBean(DistributedLockManager.class);
+        LockOptions once = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+
+        try (Lease first = locks.acquireAsync(STOCK, once).get();
+                Lease second = locks.acquireAllAsync(LockSet.of(STOCK, once)).get();
+                Lease third = locks.acquireAsync(STOCK, once.withLease(Duration.ofSeconds(10)))
+                        .get()) {
+            Duration inOperation = instance.getBean(AtomicOperationExecutor.class)
+                    .execute(Operation.of(
+                                    "count",
+                                    context -> locks.current().orElseThrow().remaining())
+                            .withLock(STOCK, once));
+
+            assertThat(List.of(first.remaining(), second.remaining(), inOperation))
+                    .allMatch(remaining -> remaining.toMinutes() > 30);
+            assertThat(third.remaining()).isLessThanOrEqualTo(Duration.ofSeconds(10));
+        }
     }
 
     @Test
@@ -77,14 +97,21 @@ class ConfiguredOptionsTests {
     }
 
     @Test
-    void onlyOperationOptionsFromTheFixedDefaultsGetAWarning(CapturedOutput log) throws InterruptedException {
-        AtomicOperationExecutor executor = start().getBean(AtomicOperationExecutor.class);
-        Operation<Integer> count = Operation.of("count", context -> 1);
-        executor.execute(count.withOptions(any -> executor.optionsFor(count).withQueueTimeout(null)));
-        assertThat(log).doesNotContain("optionsFor");
+    void operationTakesTheConfiguredOptions() throws InterruptedException {
+        AtomicOperationExecutor executor = start(
+                        "coordination.operations.retries=2", "coordination.operations.timeout=1h")
+                .getBean(AtomicOperationExecutor.class);
+        Operation<Integer> charge = Operation.<Integer>of("charge", context -> {
+                    if (context.attempt() < 3) {
+                        throw new IllegalStateException("The bank does not respond");
+                    }
+                    return context.attempt();
+                })
+                .withOptions(any -> OperationOptions.defaults().withTimeout(Duration.ofSeconds(30)));
 
-        executor.execute(count.withOptions(any -> OperationOptions.defaults().withPriority(Priority.HIGH)));
-        assertThat(log).containsOnlyOnce("optionsFor");
+        assertThat(executor.optionsFor(charge))
+                .isEqualTo(executor.defaultOptions().withTimeout(Duration.ofSeconds(30)));
+        assertThat(executor.execute(charge)).isEqualTo(3);
     }
 
     @Test
@@ -102,24 +129,25 @@ class ConfiguredOptionsTests {
     }
 
     @Test
-    void subscriberFollowsTheConfigurationUnlessItStartsFromTheFixedDefaults(CapturedOutput log)
-            throws InterruptedException {
-        CrossInstanceSynchronizer messages = start(
-                        "coordination.store=local", "coordination.messages.topics.sales.first-backoff=1ms")
-                .getBean(CrossInstanceSynchronizer.class);
-        CountDownLatch attempts = new CountDownLatch(7);
-        Subscriber<String> idle = Subscriber.of("news", String.class, message -> {});
-        messages.subscribe(idle.withOptions(messages.optionsFor("news").withAttempts(5)));
-        messages.subscribe(Subscriber.of("sales", String.class, message -> {
-            attempts.countDown();
-            assertThat(attempts.getCount()).isZero();
-        }));
-        messages.publish("sales", "sold");
-        attempts.await();
-        assertThat(log).doesNotContain("optionsFor");
-
+    void subscriberTakesTheConfiguredOptions() throws InterruptedException {
+        ApplicationContext instance = start(
+                "coordination.store=local",
+                "coordination.messages.attempts=3",
+                "coordination.messages.topics.sales.longest-backoff=1ms");
+        CrossInstanceSynchronizer messages = instance.getBean(CrossInstanceSynchronizer.class);
+        Subscriber<String> failing = Subscriber.of("sales", String.class, message -> {
+            throw new IllegalStateException("The ledger is closed");
+        });
+        messages.subscribe(failing.withName("unset")
+                .withOptions(SubscriberOptions.defaults().withConcurrency(4)));
         messages.subscribe(
-                idle.withName("fixed").withOptions(SubscriberOptions.defaults().withConcurrency(4)));
-        assertThat(log).containsOnlyOnce("optionsFor");
+                failing.withName("set").withOptions(SubscriberOptions.defaults().withAttempts(25)));
+
+        messages.publish("sales", "sold");
+
+        await().untilAsserted(
+                        () -> assertThat(instance.getBean(KeptDeadLetters.class).letters())
+                                .extracting(DeadLetter::subscriber, DeadLetter::attempts)
+                                .containsExactlyInAnyOrder(tuple("unset", 3), tuple("set", 25)));
     }
 }

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -314,14 +313,13 @@ class OnDemandTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"POSTGRESQL, v2", "POSTGRESQL, v1", "REDIS, v2"})
-    void stopClosesThePortAndTheConnectionsAndStartReopensThem(String store, String defaults) throws Exception {
+    @ValueSource(strings = {"POSTGRESQL", "REDIS"})
+    void stopClosesThePortAndTheConnectionsAndStartReopensThem(String store) throws Exception {
         boolean isRedis = store.equals("REDIS");
         ConfigurableApplicationContext instance = applications.start(
                 store,
                 isRedis ? List.of(Orders.class, Board.class) : List.of(Orders.class, Board.class, Payments.class),
                 portSetting,
-                "coordination.defaults=" + defaults,
                 "coordination.store=" + (isRedis ? "redis" : "jdbc"));
         instance.getBean(Orders.class).ship(1);
         assertThat(Applications.isOpen(port)).isTrue();

@@ -146,7 +146,6 @@ class StoppingShop {
                 .properties(
                         "spring.datasource.url=" + url.replace(":" + server + "/", ":" + wire.port() + "/"),
                         "spring.datasource.hikari.minimum-idle=0",
-                        "coordination.defaults=v2",
                         "coordination.jdbc.initialize-schema=always",
                         "coordination.peers.address=127.0.0.1",
                         "coordination.caches.names=prices",

@@ -87,7 +87,7 @@ class NodeIdClaimTests {
                 .withConfiguration(AutoConfigurations.of(CoordinationDiscoveryAutoConfiguration.class))
                 .withPropertyValues(
                         "coordination.store=redis",
-                        "coordination.on-demand=false",
+                        "coordination.election.groups.any.priority=1",
                         "coordination.redis.prefix=" + prefix)
                 .withBean(
                         RedisConnectionFactory.class,

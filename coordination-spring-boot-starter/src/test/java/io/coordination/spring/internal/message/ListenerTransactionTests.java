@@ -1,6 +1,5 @@
 package io.coordination.spring.internal.message;
 
-import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
@@ -167,13 +166,10 @@ class ListenerTransactionTests {
     }
 
     @Test
-    void impossibleDeclarationWarnsWithDefaultsV1AndFailsWithV2(CapturedOutput output) {
+    void impossibleDeclarationFailsTheStart() {
         DataSource database = Server.POSTGRESQL.createDatabase();
         List<Class<?>> beans = List.of(ImpossibleListeners.class, Managers.class);
         String[] reasons = {"does not use the DataSource", "its propagation keeps it out", "cannot be read-only"};
-
-        Shop.start(database, Access.JDBC, beans, TOPICS[0], V1).close();
-        assertThat(output).contains(reasons);
 
         assertThatException()
                 .isThrownBy(() -> Shop.start(database, Access.JDBC, beans, TOPICS[0]))

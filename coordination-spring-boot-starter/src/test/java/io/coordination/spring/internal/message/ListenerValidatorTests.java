@@ -41,7 +41,7 @@ class ListenerValidatorTests {
                 "Settings.noTopic(String): A topic must have 1 to 128 characters",
                 "Settings.placeholder(String): topic = \"${no.such.topic}\" refers to an undefined property",
                 "Settings.longName(String): The name of a subscriber must have 1 to 128 characters",
-                "Settings.many(String): concurrency: concurrency must be from 1 to 1024, but was -1",
+                "Settings.many(String): concurrency: concurrency must be from 1 to 1024, but was 0",
                 "Settings.many(String): attempts: attempts must be positive, but was 0",
                 "Settings.many(String): timeout = \"soon\" is not a duration",
                 "Settings.noTime(String): timeout: timeout must be positive",
@@ -148,7 +148,7 @@ class ListenerValidatorTests {
                                 + " which is quite an achievement")
         void longName(String seat) {}
 
-        @CausalListener(topic = "seats", concurrency = -1, attempts = 0, timeout = "soon")
+        @CausalListener(topic = "seats", concurrency = 0, attempts = 0, timeout = "soon")
         void many(String seat) {}
 
         @CausalListener(topic = "seats", timeout = "0s")

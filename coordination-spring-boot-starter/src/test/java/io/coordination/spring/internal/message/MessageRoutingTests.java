@@ -20,12 +20,12 @@ import io.coordination.channel.Body;
 import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.spring.message.JsonPayloadCodec;
 import io.coordination.work.internal.Headers;
-import io.coordination.work.internal.TypePolicy;
 import io.coordination.work.internal.WorkContext;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -163,16 +163,6 @@ class MessageRoutingTests {
                 .doesNotContain("dead letter", "cannot be distinguished");
     }
 
-    @Test
-    void withoutStrictTypesANamesakeArrivesWithAWarning(CapturedOutput log) {
-        Deployments.Instance instance = deployments.start(
-                List.of(Listeners.class), "coordination.strict-types=false", "coordination.messages.attempts=1");
-
-        assertThat(receiversOf(instance, new Invoice.Created(1))).contains("customer");
-        assertThat(log)
-                .contains("Set coordination.strict-types=true to skip", "cannot be distinguished", "Listeners.paid");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"", ",shop.former.Created", "damaged\n\n/x,"})
     void movedClassAndMessageWithoutTheHeaderArrive(String classes) throws Exception {
@@ -180,13 +170,13 @@ class MessageRoutingTests {
                 Subscriber.of("sales", Customer.Created.class, message -> {}),
                 List.of(),
                 new JsonPayloadCodec(new JsonMapper()),
-                new Messaging(new TypePolicy(true), WorkContext.NONE));
+                new Messaging(WorkContext.NONE, false));
         Headers headers = Headers.of(Map.of(TypeNames.HEADER, "Created", ClassesHeader.NAME, classes));
 
         assertThat(reader.read(
                         Body.of("{\"id\":1}".getBytes(StandardCharsets.UTF_8)),
                         headers,
-                        PayloadReader.Registered.UNKNOWN))
+                        new PayloadReader.Registered(Set.of(), Set.of(), false)))
                 .isEqualTo(new Customer.Created(1));
     }
 

@@ -1,7 +1,6 @@
 package io.coordination.spring.internal.message;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
-import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,18 +12,22 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageType;
 import io.coordination.causal.PublishOptions;
+import io.coordination.causal.internal.TypeNames;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
 import io.coordination.spring.internal.message.Deployments.Calls;
 import io.coordination.spring.internal.message.Deployments.Instance;
+import io.coordination.work.internal.Headers;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -92,19 +95,59 @@ class MessageTypesTests {
     }
 
     @Test
-    void typeWithoutListenerIsStillReadAsAnotherClassUnlessTypesAreStrict(CapturedOutput output) {
-        Instance released = deployments.start(List.of(Shipping.class), V1);
-        released.publish("orders", new Paid("1", 700));
-        awaitIdle(released, "shipping");
-        released.stop();
-        assertThat(output).contains("also gets the messages of the type Paid");
+    void typeWithoutListenerIsSkipped(CapturedOutput output) {
+        Instance instance = deployments.start(List.of(Shipping.class));
+        instance.publish("orders", new Paid("2", 700));
+        awaitIdle(instance, "shipping");
 
-        Instance strict = deployments.start(List.of(Shipping.class));
-        strict.publish("orders", new Paid("2", 700));
-
-        awaitIdle(strict, "shipping");
-        assertThat(deployments.calls).containsExactly(new Placed("1", 700));
+        assertThat(deployments.calls).isEmpty();
         assertThat(output).contains("declares the type Paid, so its messages are skipped");
+    }
+
+    @Test
+    void onlyAMessageOfRelease07IsKeptForAListenerThatMayHaveReadIt() {
+        registerShippingAsRelease07();
+        publishAsRelease07(new Paid("old", 700));
+
+        Instance instance = deployments.start(List.of(Shipping.class), "coordination.messages.unreadable-timeout=1ms");
+        instance.publish("orders", new Paid("new", 700));
+        instance.publish("orders", new Placed("last", 700));
+
+        eventually(() -> assertThat(instance.bean(DurableListeners.class).backlogs())
+                .extracting(ListenerBacklog::messages)
+                .containsExactly(0L));
+        eventually(() -> assertThat(deployments.calls).containsExactly(new Placed("last", 700)));
+        assertThat(instance.bean(DurableListeners.class).deadLetters("shipping", 10))
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.error()).contains("@MessageType(formerNames = \"Paid\")"));
+    }
+
+    @Test
+    void listenerThatHadStrictTypesSkipsOldMessagesAlsoWithoutTheProperty() {
+        registerShippingAsRelease07();
+        deployments.start(List.of(Shipping.class), "coordination.defaults=v2").stop();
+        publishAsRelease07(new Paid("old", 700));
+
+        Instance instance = deployments.start(List.of(Shipping.class));
+        awaitIdle(instance, "shipping");
+
+        assertThat(deployments.calls).isEmpty();
+    }
+
+    private void registerShippingAsRelease07() {
+        deployments.start(List.of(Shipping.class)).stop();
+        assertThat(deployments.jdbc.update("delete from coordination_outbox_cursor where node = ',strict'"))
+                .isOne();
+    }
+
+    private void publishAsRelease07(Paid payload) {
+        Instance publisher = deployments.start(List.of());
+        publisher.publish("orders", payload);
+        publisher.stop();
+        assertThat(deployments.jdbc.update(
+                        "update coordination_outbox_log set headers = ?",
+                        Headers.of(Map.of(TypeNames.HEADER, "Paid")).toBase64()))
+                .isOne();
     }
 
     record Renamed(Calls calls) {
@@ -204,12 +247,8 @@ class MessageTypesTests {
     }
 
     @Test
-    void publisherWithoutTheSettingFollowsTheListenersOrWarns(CapturedOutput output) {
+    void publisherWithoutTheSettingFollowsTheListeners() {
         deployments.start(List.of(Shipping.class)).stop();
-        Instance released = deployments.start(List.of(), V1);
-        released.publish("orders", new Placed("lost", 700));
-        eventually(() -> assertThat(output).contains("The topic \"orders\" is durable on other instances"));
-        released.stop();
 
         publishCommittedAndRolledBack(startFollower());
 
@@ -266,27 +305,20 @@ class MessageTypesTests {
                 .isEmpty();
     }
 
-    @Test
-    void tablesOfRelease03WorkAsBeforeButRefuseHeaders(CapturedOutput output) {
+    @ParameterizedTest
+    @ValueSource(strings = {"coordination_outbox", "coordination_outbox_log", "coordination_outbox_dead_letter"})
+    void tableWithoutHeadersFailsTheStartUntilItIsUpdated(String table) {
         deployments.start(List.of(), DURABLE).stop();
-        Stream.of("", "_log", "_dead_letter")
-                .forEach(table ->
-                        deployments.jdbc.execute("alter table coordination_outbox" + table + " drop column headers"));
-        String never = "coordination.jdbc.initialize-schema=never";
-        Instance instance = deployments.start(List.of(Shipping.class), never, V1);
+        deployments.jdbc.execute("alter table " + table + " drop column headers");
 
+        assertThatThrownBy(
+                        () -> deployments.start(List.of(Shipping.class), "coordination.jdbc.initialize-schema=never"))
+                .rootCause()
+                .hasMessageContainingAll(table, "lacks a column");
+
+        Instance instance = deployments.start(List.of(Shipping.class));
         instance.publish("orders", new Placed("1", 700));
-
-        assertThatThrownBy(() -> instance.publish(
-                        "orders",
-                        new Placed("2", 700),
-                        PublishOptions.defaults().withHeader("tenant", "north")))
-                .hasMessageContaining("scripts for release 0.4");
         awaitIdle(instance, "shipping");
         assertThat(deployments.calls).containsExactly(new Placed("1", 700));
-        assertThat(output).contains("stored without their type names");
-        assertThatThrownBy(
-                        () -> deployments.start(List.of(Shipping.class), never, V1, "coordination.strict-types=true"))
-                .hasStackTraceContaining("scripts for release 0.4");
     }
 }

@@ -1,7 +1,6 @@
 package io.coordination.spring.internal.operation;
 
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
-import static io.coordination.spring.TestEnvironment.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -144,16 +143,15 @@ class ChangedOperationsTests {
     }
 
     @Test
-    void rollbackWaitsForAVersionThatCanMatchItsArguments(CapturedOutput output) {
+    void rollbackWaitsForAVersionThatCanMatchItsArguments() {
         leaveTransferOpen();
 
-        assertStuck(deployments.start(List.of(RenamedAndSwapped.class), V1), "@JsonAlias(\"from\")");
-        assertStuck(deployments.start(List.of(Required.class), V1), "parameter currency has no stored argument");
+        assertStuck(deployments.start(List.of(RenamedAndSwapped.class)), "@JsonAlias(\"from\")");
+        assertStuck(deployments.start(List.of(Required.class)), "parameter currency has no stored argument");
         assertStuck(deployments.start(List.of(Renamed.class)), "@JsonAlias(\"cents\")");
-        deployments.start(List.of(Renamed.class), V1).retryStuck();
+        deployments.start(List.of(Aliased.class)).retryStuck();
 
         eventually(() -> assertThat(deployments.calls).containsExactly(List.of("ann", "bob", 700)));
-        assertThat(output).contains("matches arguments by position");
     }
 
     private void assertStuck(Instance instance, String problem) {

@@ -8,7 +8,6 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Subscriber;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
-import io.coordination.spring.actuate.CoordinationEndpoint;
 import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.autoconfigure.JdbcLocksAutoConfiguration;
 import io.coordination.spring.autoconfigure.RedisLocksAutoConfiguration;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -38,7 +38,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tests which store and which tables the defaults v2 require. */
+/** Tests which store and which tables an application requires. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("system")
 class AutomaticStoreTests {
@@ -74,12 +74,12 @@ class AutomaticStoreTests {
     void annotationFailsTheStartWithoutAStore() {
         assertThatThrownBy(() -> applications.start("NONE", List.of(Invoices.class)))
                 .hasMessageContainingAll(
-                        "neither a DataSource nor a RedisConnectionFactory", "coordination.store=local");
+                        "neither a DataSource nor a RedisConnectionFactory", "coordination.store: local");
     }
 
     @Test
     void contextWithoutAStoreStartsAndRefusesEachUse() {
-        ApplicationContext instance = applications.start("NONE", List.of(), "coordination.on-demand=false");
+        ApplicationContext instance = applications.start("NONE", List.of());
         CrossInstanceSynchronizer messages = instance.getBean(CrossInstanceSynchronizer.class);
 
         List.<ThrowingCallable>of(
@@ -97,14 +97,11 @@ class AutomaticStoreTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"v1, false", "v2, false", "v2, true"})
-    void unsupportedDatabaseInMemorySelectsLocal(String defaults, boolean isOwnBean, CapturedOutput output)
-            throws Exception {
+    @ValueSource(booleans = {false, true})
+    void unsupportedDatabaseInMemorySelectsLocal(boolean isOwnBean, CapturedOutput output) throws Exception {
         ApplicationContext instance = applications.start(
                 "H2",
                 isOwnBean ? List.of(Invoices.class, OwnHsqldb.class) : List.of(Invoices.class),
-                "coordination.defaults=" + defaults,
-                "coordination.store=auto",
                 "spring.datasource.url=jdbc:hsqldb:mem:" + applications.name);
         CrossInstanceSynchronizer messages = instance.getBean(CrossInstanceSynchronizer.class);
         CompletableFuture<String> received = new CompletableFuture<>();
@@ -150,23 +147,6 @@ class AutomaticStoreTests {
         assertThat(output).contains("database is in memory");
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', v1, true", "v1, v1, false", "v2, v2, false"})
-    void endpointShowsTheDefaults(String setting, String shown, boolean isRecommended, CapturedOutput output) {
-        ApplicationContext instance = applications.start(
-                "NONE",
-                List.of(),
-                "coordination.defaults=" + setting,
-                "coordination.store=local",
-                "management.endpoints.web.exposure.include=coordination");
-
-        assertThat(instance.getBean(CoordinationEndpoint.class)
-                        .report(null, null)
-                        .defaults())
-                .isEqualTo(shown);
-        assertThat(output.getAll().contains("Set coordination.defaults=v2")).isEqualTo(isRecommended);
-    }
-
     @EnableScheduling
     static class Invoices {
 
@@ -187,10 +167,5 @@ class AutomaticStoreTests {
         assertThatThrownBy(() -> applications.start("H2", beans, topic, never))
                 .rootCause()
                 .hasMessageContaining("coordination_" + table);
-
-        assertThat(applications
-                        .start("H2", beans, topic, never, "coordination.jdbc.require-tables=false")
-                        .isRunning())
-                .isTrue();
     }
 }

@@ -34,7 +34,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Tests when an application with the defaults v2 needs the table of timers, and which of its instances fire them. */
+/** Tests when an application needs the table of timers, and which of its instances fire them. */
 @Timeout(120)
 @Tag("system")
 class TimerSetupTests {

@@ -33,6 +33,9 @@ final class Application {
             TaskSchedulingAutoConfiguration.class,
             TransactionAutoConfiguration.class);
 
+    /** The line that the README of release 0.7 asks for, and that applications keep during their update. */
+    static final String DEFAULTS_OF_07 = "--coordination.defaults=v2";
+
     private Application() {}
 
     /**
@@ -60,13 +63,12 @@ final class Application {
      * Starts an application of release 0.4 or later on the store of a sample.
      *
      * @param name a name that no other sample uses, because the samples share their store
-     * @param defaults the value of {@code coordination.defaults}
      */
     static ConfigurableApplicationContext start(
-            Product product, String name, String defaults, List<Class<?>> sources, String... arguments) {
+            Product product, String name, List<Class<?>> sources, String... arguments) {
         Stream<String> common = Stream.of(
                 "--spring.application.name=" + name,
-                "--coordination.defaults=" + defaults,
+                DEFAULTS_OF_07,
                 "--coordination.node-id=box-a",
                 "--coordination.store=" + (product.connections() instanceof DataSource ? "jdbc" : "redis"));
         return start(

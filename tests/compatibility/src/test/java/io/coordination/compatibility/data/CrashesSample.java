@@ -79,7 +79,7 @@ final class CrashesSample {
 
     private static ConfigurableApplicationContext start(Product product, int attempts) {
         return Application.start(
-                product, "crashes", "v2", List.of(Listeners.class), "--coordination.messages.attempts=" + attempts);
+                product, "crashes", List.of(Listeners.class), "--coordination.messages.attempts=" + attempts);
     }
 
     static class Listeners {

@@ -63,7 +63,7 @@ final class FencedTransactionSample {
     }
 
     private static ConfigurableApplicationContext start(Product product) {
-        return Application.start(product, "fenced-transactions", "v2", List.of(Accounts.class));
+        return Application.start(product, "fenced-transactions", List.of(Accounts.class));
     }
 
     static class Accounts {

@@ -88,7 +88,7 @@ final class HeadersSample {
 
     private static ConfigurableApplicationContext start(Product product, Class<?>... sources) {
         return Application.start(
-                product, "headers", "v2", List.of(sources), "--coordination.messages.topics.orders.publish=durable");
+                product, "headers", List.of(sources), "--coordination.messages.topics.orders.publish=durable");
     }
 
     static class Failures implements MessageObserver {

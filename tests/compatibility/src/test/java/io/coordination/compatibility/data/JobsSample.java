@@ -21,14 +21,17 @@ import io.coordination.redis.RedisJobStore;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.Workers;
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.BeanUtils;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** Samples of hourly jobs. Each instance sets its clock to a fixed day, so that the samples do not age. */
@@ -189,7 +192,7 @@ final class JobsSample {
         JobTick begin() throws InterruptedException {
             current = firings.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(current).as("call of the job " + job).isNotNull();
-            return current.begin(new HoldLimits(Duration.ZERO, HOUR, false));
+            return current.begin(holdOfAnHour());
         }
 
         void end(JobCallResult result) {
@@ -205,5 +208,13 @@ final class JobsSample {
             jobs.close();
             scheduler.close();
         }
+    }
+
+    /** The record of release 0.7 has a third component. */
+    private static HoldLimits holdOfAnHour() {
+        Constructor<?> constructor = HoldLimits.class.getConstructors()[0];
+        Object[] arguments =
+                Arrays.copyOf(new Object[] {Duration.ZERO, Duration.ofHours(1), true}, constructor.getParameterCount());
+        return (HoldLimits) BeanUtils.instantiateClass(constructor, arguments);
     }
 }

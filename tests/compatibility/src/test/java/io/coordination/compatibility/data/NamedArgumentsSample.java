@@ -73,7 +73,6 @@ final class NamedArgumentsSample {
         return Application.start(
                 product,
                 "named-arguments",
-                "v2",
                 List.of(Tenants.class, bank),
                 "--coordination.operations.rollback-attempts=1",
                 "--coordination.operations.durable.retry-backoff=15m");

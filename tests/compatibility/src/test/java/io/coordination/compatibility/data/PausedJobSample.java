@@ -74,7 +74,7 @@ final class PausedJobSample {
     }
 
     private static ConfigurableApplicationContext start(Product product, Class<?>... jobs) {
-        return Application.start(product, "paused-job", "v2", List.of(jobs));
+        return Application.start(product, "paused-job", List.of(jobs));
     }
 
     @EnableScheduling

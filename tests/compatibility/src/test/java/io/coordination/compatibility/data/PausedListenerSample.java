@@ -25,13 +25,13 @@ final class PausedListenerSample {
     private PausedListenerSample() {}
 
     static void pause(Product product) throws SQLException {
-        start(product, "v1").close();
+        start(product).close();
         // Only a topic that has had hundreds of messages gets floors
         JdbcTemplate jdbc = new JdbcTemplate(product.database());
         jdbc.update(
                 "update coordination_outbox_cursor set log_position = 1000 where topic = ? and kind in ('START', 'HEAD', 'ONCE')",
                 TOPIC);
-        try (ConfigurableApplicationContext application = start(product, "v1")) {
+        try (ConfigurableApplicationContext application = start(product)) {
             application.getBean(DurableListeners.class).pause(LISTENER, OPERATOR);
             application
                     .getBean(CrossInstanceSynchronizer.class)
@@ -47,7 +47,7 @@ final class PausedListenerSample {
     }
 
     static void assertResumed(Product product) {
-        try (ConfigurableApplicationContext application = start(product, "v2")) {
+        try (ConfigurableApplicationContext application = start(product)) {
             DurableListeners listeners = application.getBean(DurableListeners.class);
             Printer printer = application.getBean(Printer.class);
             assertThat(listeners.backlogs()).singleElement().satisfies(backlog -> {
@@ -67,8 +67,8 @@ final class PausedListenerSample {
         }
     }
 
-    private static ConfigurableApplicationContext start(Product product, String defaults) {
-        return Application.start(product, "paused-listener", defaults, List.of(Printer.class));
+    private static ConfigurableApplicationContext start(Product product) {
+        return Application.start(product, "paused-listener", List.of(Printer.class));
     }
 
     static class Printer {

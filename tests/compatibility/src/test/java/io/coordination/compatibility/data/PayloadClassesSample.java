@@ -64,7 +64,7 @@ final class PayloadClassesSample {
 
     private static ConfigurableApplicationContext start(Product product, Class<?>... sources) {
         return Application.start(
-                product, "classes", "v2", List.of(sources), "--coordination.messages.topics.parcels.publish=durable");
+                product, "classes", List.of(sources), "--coordination.messages.topics.parcels.publish=durable");
     }
 
     static class Listeners {

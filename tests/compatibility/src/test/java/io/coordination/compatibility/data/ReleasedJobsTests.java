@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
@@ -39,18 +39,16 @@ class ReleasedJobsTests {
         applications.forEach(ConfigurableApplicationContext::close);
     }
 
-    @ParameterizedTest(name = "the release with {0} beside the current build with {1} in {2}")
-    @CsvSource({"v2, v2, POSTGRESQL", "v1, v2, REDIS"})
-    void releasedAndCurrentInstancesShareTheirTicks(String releasedDefaults, String currentDefaults, StoreKind kind)
-            throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "REDIS"})
+    void releasedAndCurrentInstancesShareTheirTicks(StoreKind kind) throws Exception {
         Build release = Build.RELEASED;
         Store store = kind.create();
         store.createTables(release);
         Job releasedJob = new Job();
-        ConfigurableApplicationContext releasedInstance = start(release, store, releasedJob, releasedDefaults);
+        ConfigurableApplicationContext releasedInstance = start(release, store, releasedJob);
         await(() -> releasedJob.runs.get() > 0);
-        ScheduledJobs jobs =
-                start(Build.CURRENT, store, new Job(), currentDefaults).getBean(ScheduledJobs.class);
+        ScheduledJobs jobs = start(Build.CURRENT, store, new Job()).getBean(ScheduledJobs.class);
         Set<JobRun> runs = new HashSet<>();
         awaitRuns(jobs, runs, () -> true);
         int runsBefore = runs.size();
@@ -76,11 +74,11 @@ class ReleasedJobsTests {
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(release);
         Job job = new Job();
-        ScheduledJobs jobs = start(Build.CURRENT, store, job, "v2").getBean(ScheduledJobs.class);
+        ScheduledJobs jobs = start(Build.CURRENT, store, job).getBean(ScheduledJobs.class);
         jobs.pause("invoices", "alice");
 
-        Object releasedJobs = start(release, store, job, "v2")
-                .getBean(release.classLoader().loadClass(ScheduledJobs.class.getName()));
+        Object releasedJobs =
+                start(release, store, job).getBean(release.classLoader().loadClass(ScheduledJobs.class.getName()));
         await(() -> {
             Optional<?> status = ReflectionTestUtils.invokeMethod(releasedJobs, "status", "invoices");
             return status.map(value -> ReflectionTestUtils.getField(value, "pause"))
@@ -115,9 +113,9 @@ class ReleasedJobsTests {
         Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
-    private ConfigurableApplicationContext start(Build build, Store store, Job job, String defaults) throws Exception {
-        ConfigurableApplicationContext application = (ConfigurableApplicationContext) build.call(
-                ScheduledInstance.class, "start", "box-" + applications.size(), store.connections(), job, defaults);
+    private ConfigurableApplicationContext start(Build build, Store store, Job job) throws Exception {
+        ConfigurableApplicationContext application = (ConfigurableApplicationContext)
+                build.call(ScheduledInstance.class, "start", "box-" + applications.size(), store.connections(), job);
         applications.push(Objects.requireNonNull(application));
         return application;
     }

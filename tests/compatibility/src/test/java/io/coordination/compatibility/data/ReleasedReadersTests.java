@@ -23,7 +23,10 @@ class ReleasedReadersTests {
         List<Arguments> cases = new ArrayList<>();
         for (StoreKind kind : StoreKind.values()) {
             for (Sample sample : Sample.of(kind, Format.latest())) {
-                cases.add(Arguments.of(sample, kind, Build.RELEASED));
+                // The current build cannot store that
+                if (sample != Sample.OTHER_CLASSES) {
+                    cases.add(Arguments.of(sample, kind, Build.RELEASED));
+                }
             }
         }
         return cases;

@@ -67,7 +67,7 @@ final class ResponsesSample {
     }
 
     private static ConfigurableApplicationContext start(Product product, Class<?> checkout) {
-        return Application.start(product, "responses", "v2", List.of(checkout));
+        return Application.start(product, "responses", List.of(checkout));
     }
 
     static class Checkout {

@@ -10,8 +10,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  * The data that one build stores and another build must be able to read. Both builds run this code, so it uses only the
  * API of the first release of its format.
  *
- * <p>The applications of format 3 have the defaults v1. The later ones have v2, except that v1 reads {@link #TIMERS}
- * and writes {@link #PAUSED_LISTENER}, as during a switch of the defaults.
+ * <p>The applications of format 3 and that of {@link #OTHER_CLASSES} set no {@code coordination.defaults}.
  */
 enum Sample {
     LOCK("A lock", LockSamples::hold, LockSamples::assertHeld),
@@ -235,6 +234,12 @@ enum Sample {
             7,
             product -> UserResultSample.pay(product),
             product -> UserResultSample.assertOnlyItsUserGetsIt(product),
+            DataSource.class),
+    OTHER_CLASSES(
+            "A backlog for listeners of other classes",
+            7,
+            product -> OtherClassesSample.leaveBehind(product),
+            product -> OtherClassesSample.assertKeptAndHandled(product),
             DataSource.class);
 
     final int firstFormat;

@@ -27,14 +27,13 @@ class ScheduledInstance {
      * Starts the application.
      *
      * @param connections the result of {@link Store#connections()}
-     * @param defaults the value of {@code coordination.defaults}
      */
-    static ConfigurableApplicationContext start(String node, Object connections, Runnable work, String defaults) {
+    static ConfigurableApplicationContext start(String node, Object connections, Runnable work) {
         return Application.start(
                 List.of(ScheduledInstance.class),
                 Map.of("connections", connections, "work", work),
                 "--spring.application.name=" + Build.APPLICATION,
-                "--coordination.defaults=" + defaults,
+                Application.DEFAULTS_OF_07,
                 "--coordination.node-id=" + node,
                 "--coordination.store=" + (connections instanceof DataSource ? "jdbc" : "redis"));
     }

@@ -62,7 +62,7 @@ final class StateTimeoutsSample {
     }
 
     private static ConfigurableApplicationContext start(Product product) {
-        return Application.start(product, "state-timeouts", "v2", List.of(Reservations.class));
+        return Application.start(product, "state-timeouts", List.of(Reservations.class));
     }
 
     static class Reservations {

@@ -43,6 +43,7 @@ class StoredDataTests {
         if (store == null) {
             store = kind.create();
             store.load(format.sample(kind));
+            store.createTables(Build.CURRENT);
             STORES.put(Map.entry(format, kind), store);
         }
         try {

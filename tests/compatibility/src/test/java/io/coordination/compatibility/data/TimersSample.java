@@ -30,7 +30,7 @@ final class TimersSample {
     private TimersSample() {}
 
     static void set(Product product) {
-        try (ConfigurableApplicationContext application = start(product, "v2")) {
+        try (ConfigurableApplicationContext application = start(product)) {
             Timers timers = application.getBean(Timers.class);
             timers.publishAfter(TOPIC, "due", DUE, Duration.ofHours(1), HEADERS);
             timers.publishAt(TOPIC, PENDING_ID, new Reminder("B-1"), PENDING_UNTIL);
@@ -40,7 +40,7 @@ final class TimersSample {
     }
 
     static void assertFiredOrPending(Product product) {
-        try (ConfigurableApplicationContext application = start(product, "v1")) {
+        try (ConfigurableApplicationContext application = start(product)) {
             // The instance has not used the bean Timers yet, so only a stored row tells it to look for timers
             Listener listener = application.getBean(Listener.class);
             Await.untilAsserted(() -> assertThat(listener.received())
@@ -59,8 +59,8 @@ final class TimersSample {
         }
     }
 
-    private static ConfigurableApplicationContext start(Product product, String defaults) {
-        return Application.start(product, "timers", defaults, List.of(Listener.class));
+    private static ConfigurableApplicationContext start(Product product) {
+        return Application.start(product, "timers", List.of(Listener.class));
     }
 
     static class Listener {

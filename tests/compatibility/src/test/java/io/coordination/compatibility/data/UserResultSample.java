@@ -52,7 +52,7 @@ final class UserResultSample {
     }
 
     private static ConfigurableApplicationContext start(Product product, String... arguments) {
-        return Application.start(product, "users", "v2", List.of(Till.class), arguments);
+        return Application.start(product, "users", List.of(Till.class), arguments);
     }
 
     @Controller

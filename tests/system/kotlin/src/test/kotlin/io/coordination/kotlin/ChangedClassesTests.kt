@@ -57,7 +57,6 @@ class ChangedClassesTests {
     fun defaultValueIsAddedButNeverReplacesARenamedField() = test {
         val properties =
             listOf(
-                "coordination.defaults=v2",
                 "coordination.messages.topics.orders.publish=durable",
                 "coordination.messages.topics.copies.publish=durable",
                 "coordination.messages.unreadable-timeout=0s",

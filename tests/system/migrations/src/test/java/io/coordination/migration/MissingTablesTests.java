@@ -15,7 +15,6 @@ import io.coordination.jdbc.JdbcJobStore;
 import io.coordination.jdbc.JobTable;
 import io.coordination.jdbc.MailboxTable;
 import io.coordination.jdbc.TableMailbox;
-import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.state.SharedStateStore;
 import java.time.Duration;
@@ -25,11 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.util.StringUtils;
 
 /** Verifies that each feature reports which table is missing, and which script creates it on this database. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -160,23 +157,6 @@ class MissingTablesTests {
         assertThat(NestedExceptionUtils.getMostSpecificCause(failure))
                 .message()
                 .contains(expectedAdvice(server, prefix, table));
-    }
-
-    @Test
-    void missingOptionalTablesLogWarning(CapturedOutput output) {
-        Database database = createDatabaseWithTables(Server.MARIADB, "shop_");
-        database.jdbc().execute("drop table shop_job, shop_mailbox");
-
-        String[] properties =
-                StringUtils.addStringToArray(CUSTOM_TABLE_NAMES, "coordination.jdbc.require-tables=false");
-        try (ConfigurableApplicationContext context = Shop.start(database, List.of(Shop.class), properties)) {
-            Object unused = context.getBean(ScheduledJobs.class).statuses();
-            unused = catchThrowable(() -> context.getBean(TableMailbox.class).poll());
-        }
-
-        assertThat(output.getAll().lines().filter(line -> line.contains("WARN")))
-                .anySatisfy(line -> assertThat(line).contains(expectedAdvice(Server.MARIADB, "shop_", "job")))
-                .anySatisfy(line -> assertThat(line).contains(expectedAdvice(Server.MARIADB, "shop_", "mailbox")));
     }
 
     @Test

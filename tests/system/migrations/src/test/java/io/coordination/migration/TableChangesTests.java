@@ -1,6 +1,7 @@
 package io.coordination.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.ScriptGenerator;
 import io.coordination.jdbc.internal.connection.BorrowedConnections;
@@ -16,7 +17,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
@@ -75,22 +75,25 @@ class TableChangesTests {
 
     @ParameterizedTest
     @EnumSource
-    void everyFeatureWorksWithoutTheChanges(Server server) throws IOException {
-        assertEveryFeatureWorks(Database.ofRelease("0.3", server), "v1");
+    void tablesWithoutTheChangesFailTheStart(Server server) throws IOException {
+        Database database = Database.ofRelease("0.3", server);
+
+        assertThatThrownBy(() -> Shop.start(database, List.of(Shop.class)))
+                .rootCause()
+                .hasMessageContaining(" lacks ");
     }
 
     /** {@code ShippedScriptsTests} verifies that the script is the released one. */
     @ParameterizedTest
     @EnumSource
     void everyFeatureWorksOnTheTablesOfRelease04(Server server) throws IOException {
-        assertEveryFeatureWorks(Database.ofRelease("0.4", server).runScript(server.releaseScript("0.4")), "v2");
+        assertEveryFeatureWorks(Database.ofRelease("0.4", server).runScript(server.releaseScript("0.4")));
     }
 
-    private static void assertEveryFeatureWorks(Database database, String defaults) {
+    private static void assertEveryFeatureWorks(Database database) {
         List<String> released = database.describeSchema();
 
-        try (ConfigurableApplicationContext context =
-                Shop.start(database, List.of(Shop.EarlyBean.class, Shop.class), "coordination.defaults=" + defaults)) {
+        try (ConfigurableApplicationContext context = Shop.start(database, List.of(Shop.EarlyBean.class, Shop.class))) {
             Shop.useEveryFeature(context);
         }
 
@@ -105,7 +108,7 @@ class TableChangesTests {
         // Only the scripts still create the table of release 0.6, which is no longer used
         database.runScript(database.server().releaseScript("0.6"));
         try (Connection connection = database.dataSource().getConnection()) {
-            new TableUpgrade(CHANGES, UnaryOperator.identity()).run(connection);
+            new TableUpgrade(CHANGES, new TableSet(Feature.LOCK, Feature.LOCK.defaultName)).run(connection);
         }
     }
 

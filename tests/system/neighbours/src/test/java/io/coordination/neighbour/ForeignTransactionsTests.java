@@ -30,7 +30,7 @@ class ForeignTransactionsTests {
     void startupNamesTheirMethodsOnce(CapturedOutput output) {
         new ApplicationContextRunner()
                 .withUserConfiguration(App.class)
-                .withPropertyValues("coordination.store=local", "coordination.defaults=v2")
+                .withPropertyValues("coordination.store=local")
                 .withBean("desk", Desk.class)
                 .withBean("warehouse", Warehouse.class)
                 .run(context -> assertThat(context).hasNotFailed());

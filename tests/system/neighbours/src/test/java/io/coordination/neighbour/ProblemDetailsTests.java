@@ -131,13 +131,13 @@ class ProblemDetailsTests {
         }
     }
 
-    private static ConfigurableApplicationContext start(WebApplicationType type, String defaults)
+    private static ConfigurableApplicationContext start(WebApplicationType type, String... arguments)
             throws InterruptedException {
         ConfigurableApplicationContext shop = new SpringApplicationBuilder(Shop.class)
                 .web(type)
                 .properties("server.port=0", "coordination.store=local")
                 .properties("spring.lifecycle.timeout-per-shutdown-phase=100ms")
-                .run("--coordination.defaults=" + defaults);
+                .run(arguments);
         shop.getBean(DistributedLockManager.class).acquire(Resource.named("secret-order"));
         shop.getBean(AtomicOperationExecutor.class).close();
         return shop;
@@ -164,7 +164,7 @@ class ProblemDetailsTests {
     @ExtendWith(OutputCaptureExtension.class)
     void refusalBecomesAProblemDetailUnlessTheApplicationHandlesIt(WebApplicationType type, CapturedOutput output)
             throws Exception {
-        try (ConfigurableApplicationContext shop = start(type, "v2")) {
+        try (ConfigurableApplicationContext shop = start(type)) {
             assertProblem(get(shop, "/busy"), 409);
             assertProblem(get(shop, "/future"), 409);
             assertProblem(get(shop, "/queue"), 503);
@@ -179,8 +179,9 @@ class ProblemDetailsTests {
     }
 
     @Test
-    void releasedDefaultsKeepStatus500() throws Exception {
-        try (ConfigurableApplicationContext shop = start(WebApplicationType.SERVLET, "v1")) {
+    void propertyRestoresStatus500() throws Exception {
+        try (ConfigurableApplicationContext shop =
+                start(WebApplicationType.SERVLET, "--coordination.problem-details=false")) {
             assertThat(get(shop, "/busy").statusCode()).isEqualTo(500);
         }
     }

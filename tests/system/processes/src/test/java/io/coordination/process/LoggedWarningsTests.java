@@ -24,7 +24,6 @@ class LoggedWarningsTests {
 
     private static final List<String> SETTINGS = List.of(
             "--spring.application.name=shop",
-            "--coordination.defaults=v2",
             // This application means each instance to archive every message
             "--logging.level.io.coordination.exactly-once.archive=error",
             "--coordination.jdbc.initialize-schema=always",

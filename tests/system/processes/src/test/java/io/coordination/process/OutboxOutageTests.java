@@ -54,6 +54,7 @@ class OutboxOutageTests {
             new ResourceDatabasePopulator(
                             new ClassPathResource(OutboxTable.SCRIPT), new ClassPathResource(InboxTable.SCRIPT))
                     .execute(directPool);
+            new JdbcTemplate(directPool).execute("alter table coordination_outbox add column headers text");
             JdbcTemplate jdbc = new JdbcTemplate(directPool);
             jdbc.execute("create table sold (number int not null)");
             pool.setJdbcUrl("jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres");

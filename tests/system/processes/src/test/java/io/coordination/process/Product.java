@@ -1,10 +1,17 @@
 package io.coordination.process;
 
+import io.coordination.jdbc.internal.schema.Feature;
+import io.coordination.jdbc.internal.schema.TableChange;
+import io.coordination.jdbc.internal.schema.TableSet;
+import io.coordination.jdbc.internal.schema.TableUpgrade;
 import java.io.File;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -45,6 +52,17 @@ record Product(String name, String classPath, String scripts, List<String> argum
         for (String script : List.of("schema.sql", "lock.sql", "inbox.sql", "state.sql")) {
             populator.addScript(new DefaultResourceLoader().getResource(scripts + script));
         }
-        populator.execute(new DriverManagerDataSource(url));
+        DataSource database = new DriverManagerDataSource(url);
+        populator.execute(database);
+        try (Connection connection = database.getConnection()) {
+            new TableUpgrade(
+                            TableChange.ALL.stream()
+                                    .filter(change -> change.table().equals(Feature.FENCE.defaultName))
+                                    .toList(),
+                            new TableSet(Feature.FENCE, Feature.FENCE.defaultName))
+                    .run(connection);
+        } catch (SQLException failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 }

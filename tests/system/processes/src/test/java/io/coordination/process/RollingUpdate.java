@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces three instances of a release with the current build and back again, one at a time and under load.
  *
  * <p>Arguments: the folder of the released jars; the stores and {@linkplain LinkType link types} to test, or none for
- * all; {@code v1} for those defaults instead of v2; and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm
+ * all;  and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm
  * that the checks detect violations.
  */
 final class RollingUpdate {
@@ -29,12 +29,6 @@ final class RollingUpdate {
             Kind.CHANGED, "change of the shared state");
 
     private static final int MAX_PRINTED = 10;
-
-    /** The defaults of all instances. */
-    private enum Defaults {
-        V1,
-        V2
-    }
 
     /**
      * The longest time for which one instance reported no successful work of one kind while an instance was being
@@ -99,8 +93,7 @@ final class RollingUpdate {
                 options.stream().filter(argument -> !argument.startsWith("--")).toList();
         List<Store> stores = select(Store.values(), names);
         List<LinkType> linkTypes = select(LinkType.values(), names);
-        Defaults defaults = names.contains(name(Defaults.V1)) ? Defaults.V1 : Defaults.V2;
-        List<String> validNames = Stream.of(List.of(Store.values()), List.of(LinkType.values()), List.of(Defaults.V1))
+        List<String> validNames = Stream.of(List.of(Store.values()), List.of(LinkType.values()))
                 .<Enum<?>>flatMap(List::stream)
                 .map(RollingUpdate::name)
                 .toList();
@@ -117,10 +110,10 @@ final class RollingUpdate {
         for (Store store : stores) {
             // Instances on a database or Redis discover each other
             if (store == Store.PEERS) {
-                passed &= runAndCheck(released, current, defaults, store, null, out);
+                passed &= runAndCheck(released, current, store, null, out);
             } else {
                 for (LinkType linkType : linkTypes) {
-                    passed &= runAndCheck(released, current, defaults, store, linkType, out);
+                    passed &= runAndCheck(released, current, store, linkType, out);
                 }
             }
         }
@@ -139,15 +132,9 @@ final class RollingUpdate {
     }
 
     private static boolean runAndCheck(
-            Product released,
-            Product current,
-            Defaults defaults,
-            Store store,
-            @Nullable LinkType linkType,
-            PrintStream out) {
-        String name = released.name() + "-" + name(defaults) + "-" + name(store)
-                + (linkType == null ? "" : "-" + name(linkType));
-        try (Cluster cluster = start("update-" + name, store, linkType, released, defaults)) {
+            Product released, Product current, Store store, @Nullable LinkType linkType, PrintStream out) {
+        String name = released.name() + "-" + name(store) + (linkType == null ? "" : "-" + name(linkType));
+        try (Cluster cluster = start("update-" + name, store, linkType, released)) {
             RollingUpdate update = new RollingUpdate(cluster, linkType, out);
             boolean passed = true;
             for (Product next : List.of(current, released)) {
@@ -160,16 +147,13 @@ final class RollingUpdate {
         }
     }
 
-    private static Cluster start(
-            String name, Store store, @Nullable LinkType linkType, Product released, Defaults defaults) {
+    private static Cluster start(String name, Store store, @Nullable LinkType linkType, Product released) {
         List<String> arguments = new ArrayList<>(
                 List.of("--spring.application.name=update", "--coordination.jdbc.initialize-schema=always"));
         arguments.addAll(DurableLoad.ARGUMENTS);
         arguments.addAll(ShopLoad.ARGUMENTS);
-        if (defaults == Defaults.V1) {
-            arguments.add(ShopLoad.FENCING_ARGUMENT);
-        }
-        arguments.add("--coordination.defaults=" + name(defaults));
+        // Release 0.7 needs this property, and the current build accepts it
+        arguments.add("--coordination.defaults=v2");
         arguments.add(Stream.of(InboxListener.class, StateLoad.class, DurableLoad.class, ShopLoad.class)
                 .map(Class::getName)
                 .collect(Collectors.joining(",", "--spring.main.sources=", "")));

@@ -43,9 +43,6 @@ class ShopLoad {
     static final List<String> ARGUMENTS =
             List.of("--coordination.messages.topics.reminders.publish=durable", "--coordination.caches.names=prices");
 
-    /** Needed with the defaults v1 only. */
-    static final String FENCING_ARGUMENT = "--coordination.locks.names." + Account.LOCK + ".fenced=true";
-
     private static final int PAUSE_MILLIS = 250;
 
     /** The payload of a timer. */

@@ -112,7 +112,6 @@ class TracingTests {
                         "spring.main.banner-mode=off",
                         "spring.application.name=shop",
                         "spring.datasource.url=" + database,
-                        "coordination.defaults=v2",
                         "coordination.store=jdbc",
                         "coordination.node-id=" + node,
                         "coordination.peers.address=127.0.0.1",

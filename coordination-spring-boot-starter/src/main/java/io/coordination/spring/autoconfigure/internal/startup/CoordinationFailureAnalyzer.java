@@ -4,6 +4,7 @@ import io.coordination.CoordinationException;
 import io.coordination.channel.LinkException;
 import io.coordination.jdbc.internal.dialect.SetupException;
 import io.coordination.peer.DataDirectoryException;
+import io.coordination.spring.internal.store.MissingNameException;
 import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.InvalidAnnotationException;
 import java.util.Collection;
@@ -37,9 +38,13 @@ public final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<T
                                 + " coordination.peers.enabled=false starts the application without links."
                                 + " It then shares locks, but no messages.",
                         cause);
-            case DataDirectoryException _,
-                    MissingStore.MissingStoreException _,
-                    BootVersionCheck.UnsupportedBootException _ -> new FailureAnalysis(problem, null, cause);
+            case MissingStore.MissingStoreException _, MissingNameException _ -> {
+                // The first paragraph is the problem, and the others are the remedy
+                String[] parts = problem.split("\n\n", 2);
+                yield new FailureAnalysis(parts[0], parts[1], cause);
+            }
+            case DataDirectoryException _, BootVersionCheck.UnsupportedBootException _ ->
+                new FailureAnalysis(problem, null, cause);
             case SeveralLeaseStoresException _ ->
                 new FailureAnalysis(
                         problem,

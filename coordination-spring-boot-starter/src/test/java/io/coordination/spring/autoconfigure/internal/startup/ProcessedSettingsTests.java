@@ -51,15 +51,10 @@ class ProcessedSettingsTests {
             ''                         | peers.enabled=off                              | peers.enabled
             ''                         | store=redis                                    | store
             ''                         | store=local                                    | store
-            ''                         | onDemand=false                                 | on-demand
-            ''                         | defaults=v1                                    | store on-demand
             enabled=false              | ''                                             | enabled
             store=local                | ''                                             | store
             store=redis                | ''                                             | store
             peers.members.a=ws://a:1   | ''                                             | peers.members
-            defaults=v1                | ''                                             | store on-demand messages.follow-durable-topics
-            defaults=v1                | defaults=v1 messages.topics.sold.publish=Durable | messages.topics.*.publish
-            defaults=v1                | defaults=v1 COORDINATION_MESSAGES_TOPICS_SOLD_OUT_PUBLISH=durable | messages.topics.*.publish
             """)
     void propertyThatNeedsOtherBeansIsNamed(String built, String deployed, String named, CapturedOutput output) {
         deploy(built, deployed);
@@ -75,14 +70,12 @@ class ProcessedSettingsTests {
             ''                         | store=JDBC
             ''                         | jdbc.data-source=dataSource
             ''                         | messages.topics.sold.publish=durable
-            ''                         | messages.follow-durable-topics=false
             ''                         | problem-details=false
             store=jdbc caches.names=a  | caches.names=b,c
             store=jdbc caches.names=a  | store=jdbc
             store=local                | store=local peers.enabled=true
             enabled=false              | enabled=no store=redis
             peers.members.a=ws://a:1   | store=peers peers.members.b=ws://b:1
-            defaults=v1                | defaults=v1 store=local
             """)
     void propertyThatTheBeansFollowCausesNoWarning(String built, String deployed, CapturedOutput output) {
         deploy(built, deployed);
@@ -96,7 +89,7 @@ class ProcessedSettingsTests {
 
         assertThat(output)
                 .contains(
-                        "coordination.store is auto (from coordination.defaults), but ahead-of-time processing chose the beans while it was local.",
+                        "coordination.store is not set, but ahead-of-time processing chose the beans while it was local.",
                         ProcessedSettings.REMEDY);
     }
 

@@ -74,6 +74,7 @@ final class ShopInstance implements AutoCloseable {
                 .web(WebApplicationType.NONE)
                 .properties(
                         "spring.main.banner-mode=off",
+                        "spring.application.name=shop",
                         "spring.datasource.url=" + cluster.database.url(wire.port()),
                         "spring.datasource.hikari.maximum-pool-size=" + POOL_SIZE,
                         "coordination.node-id=" + node,

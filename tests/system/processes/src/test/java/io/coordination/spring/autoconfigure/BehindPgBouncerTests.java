@@ -22,8 +22,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 /** Tests locks and links behind PgBouncer in transaction mode, which drops PostgreSQL notifications. */
 class BehindPgBouncerTests {
 
-    private static final ApplicationContextRunner CONTEXT_RUNNER =
-            LostWakeUpsTests.CONTEXT_RUNNER.withPropertyValues("coordination.defaults=v2");
+    private static final ApplicationContextRunner CONTEXT_RUNNER = LostWakeUpsTests.CONTEXT_RUNNER;
 
     @Test
     void waiterAcquiresAReleasedLock(@TempDir Path folder) throws IOException {

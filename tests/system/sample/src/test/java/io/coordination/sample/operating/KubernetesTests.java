@@ -89,8 +89,6 @@ class KubernetesTests {
         yaml.setResources(new ByteArrayResource(configuration.getBytes(StandardCharsets.UTF_8)));
         var values = new Properties();
         values.putAll(yaml.getObject());
-        // Only the binder of the starter knows this property
-        assertThat(values.remove("coordination.defaults")).isEqualTo("v2");
         values.put("coordination.node-id", node);
         values.put("coordination.peers.secret", "a test secret of sufficient length");
         CoordinationProperties properties = new Binder(new MapConfigurationPropertySource(values))
