@@ -40,6 +40,7 @@ final class Journal implements AutoCloseable {
         jdbc.execute("create table handled (node varchar(20) not null, word varchar(40) not null)");
         jdbc.execute("create table step (id bigint " + id + " primary key, kind varchar(20) not null,"
                 + " work_key varchar(40) not null, work_number bigint not null, product varchar(20) not null)");
+        jdbc.execute("create index step_work on step (kind, work_key, work_number)");
         jdbc.execute("create table balance (amount bigint not null)");
         jdbc.update("insert into balance values (0)");
     }

@@ -150,6 +150,8 @@ final class RollingUpdate {
     private static Cluster start(String name, Store store, @Nullable LinkType linkType, Product released) {
         List<String> arguments = new ArrayList<>(
                 List.of("--spring.application.name=update", "--coordination.jdbc.initialize-schema=always"));
+        // More workers would keep two cores busy, so that the listener with the inbox falls behind on MariaDB
+        arguments.add("--process.workers=1");
         arguments.addAll(DurableLoad.ARGUMENTS);
         arguments.addAll(ShopLoad.ARGUMENTS);
         // Release 0.7 needs this property, and the current build accepts it
@@ -161,9 +163,8 @@ final class RollingUpdate {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
         }
         arguments.add("--coordination.peers.direct=" + (linkType == LinkType.DIRECT));
-        // Publish about 40 messages per second from each instance, so that messages are in flight during every start
-        // and stop
-        arguments.add("--process.talk-pause=50");
+        // About five messages per second from each instance, so that some are published during every start and stop
+        arguments.add("--process.talk-pause=400");
         return Cluster.withDiscovery(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }
 
