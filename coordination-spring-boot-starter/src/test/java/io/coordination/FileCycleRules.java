@@ -39,10 +39,12 @@ abstract class FileCycleRules {
             // A registry and its callback
             "FeatureRuntime Lifecycles",
             // The state of one operation, lock claim or lease handle
-            "OperationRun OperationTask RollbackStack Step TransactionalCaller Wait",
-            "CallView OperationCall",
+            "OperationRun OperationTask RollbackStack Step",
             "Claim PendingReplies",
-            "LeaseHandle ThreadFrames");
+            "LeaseHandle ThreadHolds",
+            "OperationCall StepEffects StepLock",
+            // The record of holders and waiters, which is a graph
+            "FenceableLease Hold LeaseOwner PoolGuard Wait WaitGraph");
 
     private final Map<JavaClass, Set<JavaClass>> dependencies = new HashMap<>();
 

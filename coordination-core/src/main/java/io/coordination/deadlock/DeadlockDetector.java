@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Breaks deadlocks between linked instances that share a store. While this instance has {@linkplain LongWaits long
@@ -40,34 +39,18 @@ public final class DeadlockDetector implements AutoCloseable {
 
     static final Destination DESTINATION = new Destination("deadlocks");
 
-    private static final Destination SUSPECTED_DESTINATION = new Destination("suspected-deadlocks");
     private static final long ROUND_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ProcessId self;
     private final LongWaits waits;
     private final Channel channel;
     private final Stepper stepper;
-    private final Destination destination;
-
-    /** Runs the same search for {@linkplain LongWaits#suspected suspected} deadlocks. */
-    private final @Nullable DeadlockDetector suspectedDetector;
 
     // Guarded by the stepper
     private final KnownHolds knownHolds = new KnownHolds();
     private long nextRoundAt = Alarm.NEVER;
 
-    private DeadlockDetector(
-            Destination destination,
-            ProcessId self,
-            LongWaits waits,
-            Channel channel,
-            TimeSource time,
-            Scheduler scheduler) {
-        LongWaits suspected = waits.suspected();
-        this.suspectedDetector = suspected == null
-                ? null
-                : new DeadlockDetector(SUSPECTED_DESTINATION, self, suspected, channel, time, scheduler).start();
-        this.destination = destination;
+    private DeadlockDetector(ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
         this.self = self;
         this.waits = waits;
         this.channel = channel;
@@ -81,11 +64,11 @@ public final class DeadlockDetector implements AutoCloseable {
      */
     public static DeadlockDetector start(
             ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
-        return new DeadlockDetector(DESTINATION, self, waits, channel, time, scheduler).start();
+        return new DeadlockDetector(self, waits, channel, time, scheduler).start();
     }
 
     private DeadlockDetector start() {
-        channel.receive(destination, this::onMessage);
+        channel.receive(DESTINATION, this::onMessage);
         waits.addListener(this::wake);
         // There may already be a long wait
         wake();
@@ -96,9 +79,6 @@ public final class DeadlockDetector implements AutoCloseable {
     @Override
     public void close() {
         stepper.close();
-        if (suspectedDetector != null) {
-            suspectedDetector.close();
-        }
     }
 
     private void wake() {
@@ -158,13 +138,13 @@ public final class DeadlockDetector implements AutoCloseable {
     private void sendToAll(List<Body> bodies) {
         for (Member member : channel.members()) {
             // An instance without a detector would log a warning about the message
-            if (member.linked() != null && channel.hasReceiver(member.node(), destination)) {
+            if (member.linked() != null && channel.hasReceiver(member.node(), DESTINATION)) {
                 send(member.node(), bodies);
             }
         }
     }
 
     private void send(String node, List<Body> bodies) {
-        bodies.forEach(body -> channel.send(node, Lane.DATA, destination, body));
+        bodies.forEach(body -> channel.send(node, Lane.DATA, DESTINATION, body));
     }
 }

@@ -83,7 +83,7 @@ final class KnownHolds {
 
     /** Returns the confirmed deadlocks between instances. All instances choose the same victim for a deadlock. */
     List<Deadlock> findDeadlocks() {
-        return DeadlockSearch.findDeadlocks(localWaits, this::holdsOf).stream()
+        return DeadlockSearch.findDeadlocks(localWaits, (_, wanted) -> holdsOf(wanted)).stream()
                 .filter(deadlock -> isCrossInstance(deadlock) && isConfirmed(deadlock))
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
 import io.coordination.lock.Resource;
 import io.coordination.lock.internal.Leases;
-import io.coordination.operation.internal.CommittingCall;
+import io.coordination.operation.InterceptedCall;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,10 +35,9 @@ final class AttemptLocks {
     }
 
     /** Returns the locks of a step that is about to begin on the calling thread. */
-    List<Resource> collectLocks(CommittingCall step) {
+    List<Resource> collectLocks(InterceptedCall step) {
         Set<Resource> locks = new LinkedHashSet<>();
-        step.context()
-                .lease()
+        step.lease()
                 .ifPresent(stepLease -> stepLease.byResource().values().forEach(held -> locks.add(held.resource())));
         for (Lease enclosing :
                 manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {

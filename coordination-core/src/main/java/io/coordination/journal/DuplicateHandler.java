@@ -49,8 +49,8 @@ record DuplicateHandler(
     private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId) throws InterruptedException {
         String earlierAttemptId = Intent.attemptIdOf(earlierStepId);
         for (int waits = 0; ; waits++) {
-            if (call.context().isCancelled()) {
-                throw new CancellationException("The operation " + LogText.of(call.id())
+            if (call.isCancelled()) {
+                throw new CancellationException("The operation " + LogText.of(call.peekId())
                         + " was cancelled while it waited for an earlier call.");
             }
             StoredAttempt earlierAttempt = components.context().readAttempt(earlierAttemptId);
@@ -74,7 +74,7 @@ record DuplicateHandler(
             if (!tryRecover(earlierAttempt)) {
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN || earlierAttemptId.equals(attempt.id)) {
                     throw call.createDuplicateException(
-                            "The operation " + call.id() + " was refused: a call with this id is still in progress."
+                            "The operation " + call.peekId() + " was refused: a call with this id is still in progress."
                                     + " Retry later, or set whenDuplicate to JOIN.");
                 }
                 components.context().sleep(ExponentialBackoff.delay(INITIAL_BACKOFF, waits, MAX_BACKOFF));
@@ -93,7 +93,7 @@ record DuplicateHandler(
     }
 
     private DurableOperationException refuse(String difference) {
-        String message = "The id " + call.id() + " belongs to a call " + difference;
+        String message = "The id " + call.peekId() + " belongs to a call " + difference;
         return new DurableOperationException(DurableOperationException.Reason.OTHER_ARGUMENTS, message, null);
     }
 
@@ -113,11 +113,11 @@ record DuplicateHandler(
         }
         boolean isClosed = !earlierAttempt.isBackingOff()
                 && components.owner().isOrphan(earlierAttempt)
-                && components.recovery().recoverForCaller(call.context(), earlierAttempt);
+                && components.recovery().recoverForCaller(call, earlierAttempt);
         String problem = earlierAttempt.root().progress().problem();
         if (!isClosed && !problem.isEmpty()) {
             throw Takeover.unfinishedError(
-                    "The id " + call.id(), earlierAttempt.root().intent().operationId(), problem);
+                    "The id " + call.peekId(), earlierAttempt.root().intent().operationId(), problem);
         }
         return isClosed;
     }
@@ -126,7 +126,7 @@ record DuplicateHandler(
     private OperationInterceptor.Result readResultInTransaction(AttemptInTransaction earlier, StoredStep step) {
         End result = earlier.findResult(step);
         if (result == null) {
-            throw call.createDuplicateException("The operation " + call.id()
+            throw call.createDuplicateException("The operation " + call.peekId()
                     + " was refused: an earlier call with this id belongs to a transaction of this thread that is still"
                     + " open. That call has failed, was rolled back to a savepoint, or ran in an outer transaction."
                     + " Repeat the call after that transaction has ended.");
@@ -146,7 +146,7 @@ record DuplicateHandler(
                     : "Keep that type readable for as long as results are retained.";
             throw new DurableOperationException(
                     DurableOperationException.Reason.UNREADABLE_RESULT,
-                    "The operation " + call.id() + " has already succeeded and does not run again."
+                    "The operation " + call.peekId() + " has already succeeded and does not run again."
                             + " Its stored result must be readable as "
                             + definition.resultType().getTypeName() + ". " + advice,
                     ex);

@@ -5,12 +5,11 @@ import io.coordination.journal.internal.Fingerprint;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.InterceptedCall.Commit;
 import io.coordination.operation.OperationInterceptor;
 import io.coordination.operation.OperationRejectedException;
 import io.coordination.operation.Rollback;
 import io.coordination.operation.RollbackContext;
-import io.coordination.operation.internal.CommittingCall;
-import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import java.time.Duration;
@@ -31,7 +30,7 @@ final class DurableCall implements JournaledInterceptor {
     private static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
     private static final Fingerprint NO_FINGERPRINT = new Fingerprint("", "", portable -> false);
 
-    private final CommittingCall call;
+    private final InterceptedCall call;
     private final CallArguments arguments;
     private final DurableDefinition definition;
     private final JournalComponents components;
@@ -50,7 +49,7 @@ final class DurableCall implements JournaledInterceptor {
     private boolean mayStillCommit;
 
     DurableCall(InterceptedCall call, CallArguments arguments, JournalComponents components) {
-        this.call = (CommittingCall) call;
+        this.call = call;
         this.arguments = arguments;
         this.definition = arguments.definition();
         this.components = components;
@@ -105,10 +104,10 @@ final class DurableCall implements JournaledInterceptor {
             throw rejection;
         } catch (RuntimeException failure) {
             components.owner().refusedCount.increment();
-            throw DurableOperationException.unavailable("The operation " + call.id() + " has not begun", failure);
+            throw DurableOperationException.unavailable("The operation " + call.peekId() + " has not begun", failure);
         }
         // If the lock was lost, its next holder may have checked for the intent before it was committed
-        call.context().lease().ifPresent(Lease::ensureHeld);
+        call.lease().ifPresent(Lease::ensureHeld);
         return storedResult;
     }
 
@@ -119,7 +118,7 @@ final class DurableCall implements JournaledInterceptor {
                 id,
                 id,
                 definition.name(),
-                call.id(),
+                call.peekId(),
                 hasId,
                 Objects.requireNonNullElse(call.operation().key(), ""),
                 attempt().locks.collectLocks(call),
@@ -171,7 +170,7 @@ final class DurableCall implements JournaledInterceptor {
             return resolved;
         }
         // A repeated call could not get this result
-        String message = "The operation " + call.id() + " is undone because its transaction was rolled back."
+        String message = "The operation " + call.peekId() + " is undone because its transaction was rolled back."
                 + " Throw an exception to report the reason to the caller.";
         return new Result(
                 result.value(), new DurableOperationException(DurableOperationException.Reason.ABORTED, message, null));
@@ -227,7 +226,7 @@ final class DurableCall implements JournaledInterceptor {
             // Keep the value for the rollback
             return new Result(
                     result.value(),
-                    DurableOperationException.unavailable("The step " + call.id() + " is undone", failure));
+                    DurableOperationException.unavailable("The step " + call.peekId() + " is undone", failure));
         }
     }
 
@@ -238,7 +237,7 @@ final class DurableCall implements JournaledInterceptor {
                 attempt().storeResult(intent(), result);
             }
         } catch (RuntimeException failure) {
-            log.debug("A rollback of {} after a crash may not receive the result", call.id(), failure);
+            log.debug("A rollback of {} after a crash may not receive the result", call.peekId(), failure);
         }
     }
 
@@ -267,7 +266,7 @@ final class DurableCall implements JournaledInterceptor {
             } catch (RuntimeException failure) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.JOURNAL_UNAVAILABLE,
-                        "The rollback of " + call.id()
+                        "The rollback of " + call.peekId()
                                 + " waits for the journal. It runs as soon as the journal confirms that the"
                                 + " operation has not succeeded.",
                         failure);
@@ -309,7 +308,7 @@ final class DurableCall implements JournaledInterceptor {
         } catch (RuntimeException failure) {
             log.warn(
                     "The journal has not recorded that {} needs no rollback. This instance keeps trying, but until then a recovery may undo it: {}",
-                    call.id(),
+                    call.peekId(),
                     LogText.describe(failure));
         }
     }
@@ -355,7 +354,7 @@ final class DurableCall implements JournaledInterceptor {
         try {
             return intent().hasRollback() ? definition.writeResult(result).toText() : "";
         } catch (DurableOperationException ex) {
-            log.debug("A later rollback of {} will not receive the result", call.id(), ex);
+            log.debug("A later rollback of {} will not receive the result", call.peekId(), ex);
             return "";
         }
     }
@@ -366,7 +365,7 @@ final class DurableCall implements JournaledInterceptor {
         } catch (RuntimeException failure) {
             log.debug(
                     "Failed to record in the journal that {} was undone, so its rollback may run again",
-                    call.id(),
+                    call.peekId(),
                     failure);
         }
     }

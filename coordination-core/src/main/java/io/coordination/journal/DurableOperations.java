@@ -1,7 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.Internal;
-import io.coordination.lock.LeaseGuard;
+import io.coordination.lock.internal.LeaseListener;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.internal.StoredSuccesses;
 import io.coordination.runtime.SanitizingLogger;
@@ -208,7 +208,7 @@ public final class DurableOperations implements AutoCloseable {
      * @hidden
      */
     @Internal
-    public LeaseGuard leaseGuard() {
+    public LeaseListener leaseGuard() {
         return guard;
     }
 

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +31,6 @@ public interface Journal {
      * @hidden
      */
     interface Transaction {
-
-        /**
-         * {@return a check whether threads are waiting for the connection pool that this transaction uses} The check runs on any thread and does not block.
-         */
-        default BooleanSupplier poolStarvationCheck() {
-            return () -> false;
-        }
 
         /** {@return whether this transaction can write to the journal's database} */
         boolean canWrite();

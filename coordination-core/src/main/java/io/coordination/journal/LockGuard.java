@@ -1,30 +1,39 @@
 package io.coordination.journal;
 
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseGuard;
 import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LeaseState;
+import io.coordination.lock.LockDeadlockException;
+import io.coordination.lock.LockSets;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.LeaseListener;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
 import io.coordination.time.Scheduler;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Undoes the unfinished durable operations (open {@linkplain Attempt attempts}) of earlier holders before the next
  * holder of a lock begins its work.
  */
-record LockGuard(JournalComponents components, Takeover takeover) implements LeaseGuard {
+record LockGuard(JournalComponents components, Takeover takeover) implements LeaseListener {
 
     @Override
-    public boolean isGuarded(String name) {
+    public void connect(Callers callers) {
+        components.owner().isGuarded = this::isGuarded;
+    }
+
+    private boolean isGuarded(String name) {
         // Keep this order, because the first statistics query may add the lock name concurrently
         return (components.recovery().isAwaitingFirstStatistics()
                         || components.definitions().hasLockName(name))
@@ -32,19 +41,10 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
     }
 
     @Override
-    public Runnable onWaitStarted(Consumer<String> refuse) {
-        Journal.Transaction transaction = components.journal().transaction();
-        if (transaction == null) {
-            return () -> {};
+    public @Nullable CompletableFuture<Boolean> check(List<Lease> leases, List<LeaseOwner> waiting) {
+        if (leases.stream().noneMatch(lease -> isGuarded(lease.resource().name()))) {
+            return null;
         }
-        Owner.WaiterInTransaction waiter = new Owner.WaiterInTransaction(transaction.poolStarvationCheck(), refuse);
-        Set<Owner.WaiterInTransaction> waiters = components.owner().waitersInTransactions;
-        waiters.add(waiter);
-        return () -> waiters.remove(waiter);
-    }
-
-    @Override
-    public CompletableFuture<?> check(List<Lease> leases) {
         JournalContext context = components.context();
         OperationContext caller = context.executor().get().current().orElse(null);
         String subject = "The lock " + leases.get(0).resource();
@@ -54,13 +54,13 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         Scheduler.Scheduled timeout = context.schedule(Recovery.CALLER_TIMEOUT, onTimeout);
         context.workers().execute(() -> {
             try {
-                Takeover.UnfinishedAttempt unfinished = undoOpenAttempts(leases, caller);
+                Takeover.UnfinishedAttempt unfinished = undoOpenAttempts(leases, caller, waiting);
                 if (unfinished == null) {
-                    result.complete(true);
+                    result.complete(leases.stream().noneMatch(lease -> lease.state() == LeaseState.RELEASED));
                 } else {
                     refuse(result, Takeover.unfinishedError(subject, unfinished.operationId(), unfinished.problem()));
                 }
-            } catch (LeaseLostException | CancellationException ex) {
+            } catch (LeaseLostException | LockDeadlockException | CancellationException ex) {
                 result.completeExceptionally(ex);
             } catch (Exception | Error failure) {
                 RuntimeException cause =
@@ -73,8 +73,9 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         return result;
     }
 
-    private Takeover.@Nullable UnfinishedAttempt undoOpenAttempts(List<Lease> leases, @Nullable OperationContext caller)
-            throws Exception {
+    /** May release the leases, which the caller must then acquire again. */
+    private Takeover.@Nullable UnfinishedAttempt undoOpenAttempts(
+            List<Lease> leases, @Nullable OperationContext caller, List<LeaseOwner> waiting) throws Exception {
         Set<String> ownAttempts = ownAttemptIds(caller);
         if (takeover.attemptsHoldingLocks(leases.stream().map(Lease::resource).toList(), ownAttempts)
                 .isEmpty()) {
@@ -82,9 +83,23 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         }
         // Reenter the leases, because the caller may stop waiting while the rollback still needs the locks
         Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
+        Callable<Takeover.@Nullable UnfinishedAttempt> undo = () -> takeover.undoOpenAttempts(heldLeases, ownAttempts);
         try {
             leases.forEach(lease -> heldLeases.put(lease.resource(), lease.reenter()));
-            return Recovery.callWithinOperation(caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts));
+            Takeover.UnfinishedAttempt unfinished = Recovery.callWithinOperation(caller, undo);
+            Set<Resource> needed = new HashSet<>();
+            // The holder of an attempt's other lock may need these in turn. So start over, with all in the common
+            // order.
+            while (unfinished != null && needed.addAll(unfinished.neededLocks())) {
+                leases.forEach(Lease::close);
+                heldLeases.values().forEach(LockSets::closeAndEndMinimumHold);
+                heldLeases.clear();
+                if (!takeover.awaitLocks(needed, heldLeases, waiting)) {
+                    break;
+                }
+                unfinished = Recovery.callWithinOperation(caller, undo);
+            }
+            return unfinished;
         } finally {
             Leases.closeAndWait(heldLeases.values());
         }

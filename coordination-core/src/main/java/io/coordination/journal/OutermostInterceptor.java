@@ -1,8 +1,7 @@
 package io.coordination.journal;
 
 import io.coordination.operation.InterceptedCall;
-import io.coordination.operation.internal.CommittingCall;
-import io.coordination.operation.internal.CommittingCall.Commit;
+import io.coordination.operation.InterceptedCall.Commit;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import java.time.Duration;
@@ -20,7 +19,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private final CommittingCall call;
+    private final InterceptedCall call;
     private final Function<@Nullable Object, String> toJson;
     private final JournalComponents components;
     private final RunningAttempt attempt;
@@ -38,11 +37,11 @@ final class OutermostInterceptor implements JournaledInterceptor {
      */
     OutermostInterceptor(
             InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
-        this.call = (CommittingCall) call;
+        this.call = call;
         this.toJson = toJson;
         this.components = components;
         this.attempt =
-                new RunningAttempt(components.context(), components.owner(), components.definitions(), call.id());
+                new RunningAttempt(components.context(), components.owner(), components.definitions(), call.peekId());
     }
 
     @Override
@@ -60,7 +59,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
                     id,
                     id,
                     call.operation().name(),
-                    call.id(),
+                    call.peekId(),
                     false,
                     key,
                     attempt.locks.collectLocks(call),
@@ -89,10 +88,10 @@ final class OutermostInterceptor implements JournaledInterceptor {
         }
         String json = toJson.apply(result);
         if (!call.tryBeginCommit(result, null) || !call.beginCommit()) {
-            throw call.context().cancellation() instanceof RuntimeException cancellation
+            throw call.cancellation() instanceof RuntimeException cancellation
                     ? cancellation
                     : new CancellationException(
-                            "The operation " + LogText.of(call.id()) + " was cancelled before its commit.");
+                            "The operation " + LogText.of(call.peekId()) + " was cancelled before its commit.");
         }
         ownTransaction = transaction;
         transaction.beforeCommit(attempt::ensureNotAborted);
@@ -149,7 +148,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
             enclosingTransaction.beforeCommit(attempt::ensureNotAborted);
             waiting.put(attempt.id, new AttemptInTransaction(enclosingTransaction, null));
         }
-        if (result.failure() != null || call.context().isCancelled()) {
+        if (result.failure() != null || call.isCancelled()) {
             return result;
         }
         String json = toJson.apply(result.value());
@@ -170,9 +169,8 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     /** Retries until the operation's deadline, so that the operation survives a short outage. */
     private void recordSuccessWithoutTransaction(End success) {
-        Duration timeout = call.context()
-                .remaining()
-                .orElse(components.context().settings().lease());
+        Duration timeout =
+                call.remaining().orElse(components.context().settings().lease());
         long deadline = components.context().time().nanos() + timeout.toNanos();
         Exception lastFailure = null;
         while (true) {

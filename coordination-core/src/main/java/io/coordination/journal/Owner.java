@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /**
@@ -35,14 +34,8 @@ final class Owner {
     final LongAdder storedResultCount = new LongAdder();
     final LongAdder refusedCount = new LongAdder();
 
-    /**
-     * A thread that waits for a guarded lock inside a transaction, and so keeps a connection of a pool.
-     *
-     * @param reject ends the wait with the given reason
-     */
-    record WaiterInTransaction(BooleanSupplier isPoolStarved, Consumer<String> reject) {}
-
-    final Set<WaiterInTransaction> waitersInTransactions = ConcurrentHashMap.newKeySet();
+    /** Whether a lock with this name is checked for open attempts. */
+    volatile Predicate<String> isGuarded = _ -> false;
 
     /** The attempts that wait for their callers' transactions, by id. */
     final Map<String, AttemptInTransaction> attemptsInTransactions = new ConcurrentHashMap<>();

@@ -2,9 +2,13 @@ package io.coordination.journal;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
+import io.coordination.lock.LockDeadlockException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSet;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
@@ -34,14 +38,20 @@ final class Takeover {
 
     private static final Duration INDEFINITE_DELAY = Duration.ofDays(3_650);
     private static final Outcome CLOSED = new Closed();
-    private static final Outcome BUSY = new StillOpen("Another instance or thread is working on it.");
+    private static final StillOpen BUSY = new StillOpen("Another instance or thread is working on it.");
 
     /** The state in which a takeover has left its attempts. */
     sealed interface Outcome {}
 
     record Closed() implements Outcome {}
 
-    record StillOpen(String problem) implements Outcome {}
+    /** @param neededLocks all locks of the attempt if one of them is busy, and otherwise none */
+    record StillOpen(String problem, Set<Resource> neededLocks) implements Outcome {
+
+        StillOpen(String problem) {
+            this(problem, Set.of());
+        }
+    }
 
     private final JournalContext context;
     private final Owner owner;
@@ -92,9 +102,9 @@ final class Takeover {
         Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
         try {
             if (attempt.locks().isEmpty()) {
-                return undo(attempt, heldLeases, Duration.ZERO);
+                return undo(attempt, heldLeases);
             }
-            if (!acquire(attempt.locks(), heldLeases, Duration.ZERO)) {
+            if (!tryAcquire(attempt.locks(), heldLeases)) {
                 return BUSY;
             }
             // Later attempts of the same holder are undone first
@@ -106,7 +116,7 @@ final class Takeover {
     }
 
     /** An attempt that is still open. */
-    record UnfinishedAttempt(String operationId, String problem) {}
+    record UnfinishedAttempt(String operationId, String problem, Set<Resource> neededLocks) {}
 
     /**
      * Rolls back the attempts that earlier holders of these locks have left open, whether or not their owners are
@@ -125,7 +135,7 @@ final class Takeover {
             }
             Outcome outcome = isInactive ? undoForLockHolder(attempt, heldLeases) : BUSY;
             if (outcome instanceof StillOpen open && context.readAttempt(id).isOpen()) {
-                return new UnfinishedAttempt(attempt.root().intent().operationId(), open.problem());
+                return new UnfinishedAttempt(attempt.root().intent().operationId(), open.problem(), open.neededLocks());
             }
         }
         return null;
@@ -143,13 +153,10 @@ final class Takeover {
         if (outcome.isPresent()) {
             return outcome.get();
         }
-        return attempt.isBackingOff()
-                ? new StillOpen(attempt.root().progress().problem())
-                : undo(attempt, heldLeases, HOLDER_TIMEOUT);
+        return attempt.isBackingOff() ? new StillOpen(attempt.root().progress().problem()) : undo(attempt, heldLeases);
     }
 
-    private Outcome undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld, Duration lockTimeout)
-            throws InterruptedException {
+    private Outcome undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld) throws InterruptedException {
         String id = Intent.attemptIdOf(initialSnapshot.root().id());
         if (!owner.tryActivate(id)) {
             return BUSY;
@@ -160,8 +167,8 @@ final class Takeover {
         try {
             StoredAttempt attempt = initialSnapshot;
             while (attempt.isOpen()) {
-                if (!acquire(attempt.locks(), heldLeases, lockTimeout)) {
-                    return BUSY;
+                if (!tryAcquire(attempt.locks(), heldLeases)) {
+                    return new StillOpen(BUSY.problem(), attempt.locks());
                 }
                 List<End> aborts = attempt.missingAborts();
                 if (aborts.isEmpty()) {
@@ -274,8 +281,23 @@ final class Takeover {
         return new StillOpen(next.problem());
     }
 
+    private boolean tryAcquire(Set<Resource> locks, Map<Resource, Lease> heldLeases) throws InterruptedException {
+        return acquire(locks, heldLeases, Duration.ZERO);
+    }
+
+    /** Waits for the locks in the common order, on behalf of the owners that wait for this takeover. */
+    boolean awaitLocks(Set<Resource> locks, Map<Resource, Lease> heldLeases, List<LeaseOwner> waiting)
+            throws InterruptedException {
+        List<Runnable> exits = waiting.stream().map(LeaseOwner::enter).toList();
+        try {
+            return acquire(LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, HOLDER_TIMEOUT);
+        } finally {
+            exits.forEach(Runnable::run);
+        }
+    }
+
     /** Acquires the missing leases. Returns false if one is not available. */
-    private boolean acquire(Set<Resource> locks, Map<Resource, Lease> heldLeases, Duration lockTimeout)
+    private boolean acquire(Collection<Resource> locks, Map<Resource, Lease> heldLeases, Duration lockTimeout)
             throws InterruptedException {
         DistributedLockManager manager = context.locks().get();
         isAcquiring.set(true);
@@ -289,10 +311,14 @@ final class Takeover {
                                     .definitions()
                                     .declaredFencing(lock.name())
                                     .orElseGet(() -> manager.optionsFor(lock).fenced()));
-                    heldLeases.put(lock, manager.acquire(lock, options));
+                    Lease lease = manager.acquire(lock, options);
+                    FenceableLease.forEach(lease, FenceableLease::confineToThread);
+                    heldLeases.put(lock, lease);
                 }
             }
             return true;
+        } catch (LockDeadlockException deadlock) {
+            throw deadlock;
         } catch (LockNotAcquiredException notAcquired) {
             log.debug("A takeover could not acquire a lock", notAcquired);
             return false;

@@ -2,7 +2,6 @@ package io.coordination.lock;
 
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A store's response to an acquisition attempt. */
@@ -31,19 +30,6 @@ public sealed interface AcquireAnswer {
 
         public Busy(Duration remaining, @Nullable String holder) {
             this(remaining, holder, null);
-        }
-
-        /** Ignores {@code elsewhere}, which contains the same information as {@code holder}. */
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Busy busy
-                    && remaining.equals(busy.remaining)
-                    && Objects.equals(holder, busy.holder);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(remaining, holder);
         }
     }
 

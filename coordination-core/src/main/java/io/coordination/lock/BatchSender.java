@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.lock.CallQueue.Batch;
+import io.coordination.lock.internal.FreeLockPolling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,8 @@ final class BatchSender {
     /** Null if the store accepts only one request per batch. */
     private final @Nullable LeaseBatches batches;
 
+    volatile @Nullable FreeLockPolling polling;
+
     BatchSender(BlockingLeaseStore store) {
         this.store = store;
         this.batches = store.batches();
@@ -40,8 +43,24 @@ final class BatchSender {
      */
     List<SentCall> send(Batch batch) {
         List<SentCall> sent = new ArrayList<>(sendCalls(batch));
+        FreeLockPolling poller = polling;
+        if (poller != null) {
+            sent.replaceAll(each -> track(poller, batch, each));
+        }
         sent.replaceAll(this::trackSearches);
         return sent;
+    }
+
+    private static SentCall track(FreeLockPolling polling, Batch batch, SentCall sent) {
+        StoreCall call = sent.call();
+        if (call.kind == StoreCall.Kind.RELEASE) {
+            polling.forget(call.resource, call.ticket);
+        }
+        return batch.kind() == StoreCall.Kind.ACQUIRE
+                ? new SentCall(
+                        call,
+                        sent.response().thenApply(answer -> polling.track(call.request(), (AcquireAnswer) answer)))
+                : sent;
     }
 
     long forgottenSearches() {

@@ -9,13 +9,13 @@ final class BlockingGroupAcquisition {
 
     /** Acquires one resource, like a manager's {@code acquire}. */
     @FunctionalInterface
-    interface Acquirer {
+    interface Single {
         Lease acquire(Resource resource, LockOptions options) throws InterruptedException;
     }
 
     private BlockingGroupAcquisition() {}
 
-    static Lease acquire(LockSet locks, TimeSource time, Acquirer acquirer) throws InterruptedException {
+    static Lease acquire(LockSet locks, TimeSource time, Single acquirer) throws InterruptedException {
         RunningBody waitingThread = new RunningBody();
         GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waitingThread::interrupt);
         try {

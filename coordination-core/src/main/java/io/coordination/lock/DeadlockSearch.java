@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +31,11 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class DeadlockSearch {
 
-    private final Function<Resource, List<Hold>> holdsLookup;
+    private final BiFunction<Wait, Resource, List<Hold>> holdsLookup;
     private final Map<Wait, Node> waits = new HashMap<>();
-    private final Map<Resource, Node> resources = new HashMap<>();
     private final List<Node> nodes = new ArrayList<>();
 
-    /** A wait, or a resource with its holds. */
+    /** A wait, or a resource with the holds that block that wait. */
     private static final class Node {
         final @Nullable Wait wait;
         final List<Hold> holds;
@@ -60,7 +61,7 @@ public final class DeadlockSearch {
         }
     }
 
-    private DeadlockSearch(Function<Resource, List<Hold>> holdsLookup) {
+    private DeadlockSearch(BiFunction<Wait, Resource, List<Hold>> holdsLookup) {
         this.holdsLookup = holdsLookup;
     }
 
@@ -68,9 +69,10 @@ public final class DeadlockSearch {
      * {@return the deadlocks that these waits are part of, or queue behind} The caller must confirm that the holds of a
      * deadlock existed at the same time.
      *
-     * @param holdsLookup returns the blocked holders of a resource; called once per resource
+     * @param holdsLookup returns the blocked holders that keep a wait from one of its resources
      */
-    public static List<Deadlock> findDeadlocks(Collection<Wait> waits, Function<Resource, List<Hold>> holdsLookup) {
+    public static List<Deadlock> findDeadlocks(
+            Collection<Wait> waits, BiFunction<Wait, Resource, List<Hold>> holdsLookup) {
         DeadlockSearch search = new DeadlockSearch(holdsLookup);
         waits.forEach(search::getOrCreateNode);
         search.buildGraph();
@@ -80,10 +82,6 @@ public final class DeadlockSearch {
 
     private Node getOrCreateNode(Wait wait) {
         return waits.computeIfAbsent(wait, key -> register(new Node(wait, List.of())));
-    }
-
-    private Node getOrCreateNode(Resource resource) {
-        return resources.computeIfAbsent(resource, key -> register(new Node(null, holdsLookup.apply(resource))));
     }
 
     private Node register(Node node) {
@@ -96,7 +94,7 @@ public final class DeadlockSearch {
             Node node = nodes.get(i);
             node.holds.forEach(hold -> node.addBlocker(getOrCreateNode(hold.holder())));
             for (Resource wanted : node.wait == null ? List.<Resource>of() : node.wait.wanted()) {
-                Node resource = getOrCreateNode(wanted);
+                Node resource = register(new Node(null, holdsLookup.apply(Objects.requireNonNull(node.wait), wanted)));
                 node.addBlocker(resource);
                 if (!resource.isStuck()) {
                     break;
@@ -152,6 +150,7 @@ public final class DeadlockSearch {
         return findReachable(start, current -> current.blockers, new HashSet<>()).stream()
                 .flatMap(node -> node.holds.stream())
                 .filter(hold -> getOrCreateNode(hold.holder()).isStuck())
+                .distinct()
                 .toList();
     }
 

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * obtained or the wait ends; an interrupt ends the wait immediately and withdraws the request.
  *
  * <p>Leases are reentrant within {@link #call}, {@link #run} or a {@link LeaseFrame}. There, a thread that acquires the
- * same resource again gets another handle to its lease, whatever its options. Any other acquisition waits for the
- * release, and so does {@code acquireAsync} within a frame.
+ * same resource again gets another handle to its lease, whatever its options. So does the work of a saga or a
+ * transaction that keeps the lease, in turns. Any other acquisition waits, and so does {@code acquireAsync} within a
+ * frame or a transaction.
  *
  * <p>Stages and loss listeners run on the manager's executor, and may block. With Spring Boot, it applies the
  * {@code TaskDecorator} beans and {@code spring.threads.virtual.enabled}. If a lease is granted at once, stages run on

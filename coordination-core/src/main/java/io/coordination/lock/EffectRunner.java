@@ -63,7 +63,7 @@ final class EffectRunner {
             case Effect.Waiting waiting -> {
                 Waiter waiter = waiting.waiter();
                 log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
-                waiter.onWaiting();
+                waiter.waiting.complete(true);
                 observers.tell(observer -> observer.waiting(waiter.resource));
             }
             case Effect.WaitAbandoned abandoned -> {
@@ -90,14 +90,12 @@ final class EffectRunner {
 
     private void onAcquireResponse(LeaseRequest request, AcquireAnswer response) {
         log.trace("Store response to {}: {}", request, response);
-        // Always run a step, even if no waiter is left here, because a late grant must be released.
-        stripeResolver.apply(request.resource()).step(request.resource(), (lock, now) -> {
+        stripeResolver.apply(request.resource()).run(request.resource(), (lock, now) -> {
             lock.onAcquireResponse(request, response, now);
             if (response instanceof AcquireAnswer.Unknown unknown && unknown.cause() instanceof PermanentFailure) {
                 Refusal refusal = Refusal.storeUnavailable(unknown.cause());
                 List.copyOf(lock.waiters.queue).forEach(waiter -> lock.refuse(waiter, refusal, now));
             }
-            return lock;
         });
     }
 
@@ -113,7 +111,7 @@ final class EffectRunner {
         log.trace("Store response to renewal {}: {}", request, response);
         stripeResolver
                 .apply(request.resource())
-                .stepIfPresent(request.resource(), (lock, now) -> lock.onRenewResponse(request, response, now));
+                .run(request.resource(), (lock, now) -> lock.onRenewResponse(request, response, now));
     }
 
     private void release(Resource resource, Ticket ticket) {
@@ -126,9 +124,7 @@ final class EffectRunner {
 
     private void onReleaseResponse(Resource resource, Ticket ticket, ReleaseAnswer response) {
         log.trace("Store response to release of {}: {}", ticket, response);
-        stripeResolver
-                .apply(resource)
-                .stepIfPresent(resource, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
+        stripeResolver.apply(resource).run(resource, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
     }
 
     // ---- waiters
@@ -140,16 +136,9 @@ final class EffectRunner {
     private void deliverGrant(Grant grant) {
         Waiter waiter = grant.waiter;
         counters.onWaitEnded();
-        if (log.isDebugEnabled()) {
-            log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
-        }
-        if (!observers.isEmpty()) {
-            observers.tell(observer -> observer.acquired(
-                    waiter.resource,
-                    grant.token(),
-                    elapsedBetween(waiter.startedAt, grant.grantedAt),
-                    waiter.isReported));
-        }
+        log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
+        observers.tell(observer -> observer.acquired(
+                waiter.resource, grant.token(), elapsedBetween(waiter.startedAt, grant.grantedAt), waiter.isReported));
         waiter.complete(grant);
     }
 
@@ -217,13 +206,10 @@ final class EffectRunner {
         LeaseLoss loss = grant.loss();
         if (loss != null) {
             log.warn("{} Its holder was {}.", loss.describe(), loss.holder());
-            grant.lossListeners().fire(loss);
+            grant.lossListeners.fire(loss);
             observers.tell(observer -> observer.lost(loss));
-        } else if (log.isDebugEnabled()) {
+        } else {
             log.debug("{} released by {}, token {}", waiter.resource, waiter.holder, grant.token());
-        }
-        if (observers.isEmpty()) {
-            return;
         }
         observers.tell(observer -> observer.ended(new EndedLease(
                 waiter.resource,

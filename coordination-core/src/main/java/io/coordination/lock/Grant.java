@@ -3,7 +3,6 @@ package io.coordination.lock;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Grant implements WaitOutcome {
 
-    private static final AtomicIntegerFieldUpdater<Grant> HANDLES_UPDATER =
-            AtomicIntegerFieldUpdater.newUpdater(Grant.class, "handles");
-
     final Waiter waiter;
 
     /** Consecutive failures to renew share one warning. */
@@ -28,8 +24,8 @@ final class Grant implements WaitOutcome {
 
     private final short handOverCount;
 
-    /** The number of open handles. Updated only through {@link #HANDLES_UPDATER}. */
-    private volatile int handles = 1;
+    /** The state machine never reads them. */
+    final Holders holders = new Holders();
 
     /** The end time on the monotonic clock. Written before the state that marks the grant as ended. */
     private long endedAt;
@@ -39,8 +35,7 @@ final class Grant implements WaitOutcome {
 
     private volatile @Nullable LeaseLoss loss;
 
-    /** Created lazily for the first listener, because most leases have no listener and are never lost. */
-    private @Nullable LossListeners lossListeners;
+    final LossListeners lossListeners = new LossListeners();
 
     /** Null while the waiter's options apply, measured from the time of the grant. */
     private @Nullable ChangedHold changedHold;
@@ -53,26 +48,11 @@ final class Grant implements WaitOutcome {
 
     boolean warnedAboutLongHold;
 
-    /**
-     * Whether the thread that blocked for this grant is assumed to be its holder, because its handle is open and no
-     * {@link LeaseFrame} was entered. Not volatile, because it is read only after a long wait.
-     */
-    boolean isWithoutFrame;
-
-    /** Whether a lease without a frame is known to stay with its thread. */
-    boolean isConfined;
-
     private volatile @Nullable Object fenceState;
     private @Nullable Object predecessorFenceState;
 
     /** Whether the application has asked for the token. */
     volatile boolean isTokenExposed;
-
-    /** Null unless an operation keeps the grant. */
-    volatile @Nullable GrantUsers users;
-
-    /** Created lazily when the deadlock search first needs it. */
-    private @Nullable GrantFrames frames;
 
     /**
      * The outermost open frame of the acquiring thread, or null if there is none. Read only when the manager closes.
@@ -98,13 +78,6 @@ final class Grant implements WaitOutcome {
         return storeLease.token(handOverCount);
     }
 
-    synchronized LossListeners lossListeners() {
-        if (lossListeners == null) {
-            lossListeners = new LossListeners();
-        }
-        return lossListeners;
-    }
-
     /** Called before this grant is delivered. */
     void succeed(Grant predecessor) {
         predecessorFenceState = predecessor.fenceState;
@@ -116,13 +89,6 @@ final class Grant implements WaitOutcome {
             predecessorFenceState = null;
         }
         return fenceState;
-    }
-
-    synchronized GrantFrames frames() {
-        if (frames == null) {
-            frames = new GrantFrames();
-        }
-        return frames;
     }
 
     LeaseState state() {
@@ -156,20 +122,6 @@ final class Grant implements WaitOutcome {
         loss = new LeaseLoss(waiter.resource, token(), waiter.holder, reason);
         endedAt = now.nanos();
         state = LeaseState.LOST;
-    }
-
-    /** Opens another handle. Returns false if the last handle has already been closed. */
-    boolean openHandle() {
-        int open = handles;
-        while (open > 0 && !HANDLES_UPDATER.compareAndSet(this, open, open + 1)) {
-            open = handles;
-        }
-        return open > 0;
-    }
-
-    /** Closes a handle. Returns true if it was the last one. */
-    boolean closeHandle() {
-        return HANDLES_UPDATER.decrementAndGet(this) == 0;
     }
 
     /** Returns the time, on the monotonic clock, at which the lock needs its next step. */
@@ -226,9 +178,5 @@ final class Grant implements WaitOutcome {
 
     private long holdStart() {
         return changedHold == null ? grantedAt.nanos() : changedHold.since;
-    }
-
-    boolean hasSingleHandle() {
-        return handles == 1;
     }
 }

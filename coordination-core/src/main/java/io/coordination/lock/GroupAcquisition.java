@@ -77,7 +77,7 @@ final class GroupAcquisition {
         if (lease instanceof LeaseHandle handle) {
             // The listener must be removable, because a grant accepts a limited number of listeners and may be
             // re-entered in a loop
-            LossListeners listeners = handle.grant().lossListeners();
+            LossListeners listeners = handle.grant().lossListeners;
             Consumer<LeaseLoss> listener = leaseLoss -> lease.onLost(ignored -> onLoss.run());
             listeners.add(listener);
             lossListenerRemovals.add(() -> listeners.remove(listener));
@@ -125,12 +125,11 @@ final class GroupAcquisition {
         if (isStoreFailure(notAcquired)
                 && notAcquired.getCause() instanceof TimeoutException
                 && remainingNanos < waitNanos / 2) {
-            Refusal busy = Refusal.busy(null)
-                    .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of "
-                            + locks.resources().size()
-                            + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
-            return new LockNotAcquiredException(
-                    notAcquired.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
+            String explanation = "The preceding locks in the same call (" + acquired.size() + " of "
+                    + locks.resources().size()
+                    + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.";
+            return LockNotAcquiredException.busy(
+                    notAcquired.resource(), Duration.ofNanos(time.nanos() - startedAt), explanation);
         }
         return notAcquired;
     }

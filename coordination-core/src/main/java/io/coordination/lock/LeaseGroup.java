@@ -109,7 +109,7 @@ final class LeaseGroup implements Lease {
     @Override
     public LeaseFrame enter() {
         ensureHeld();
-        LeaseHandle.prepareThreadFor(this);
+        LeaseHandle.prepareThreadFor(this, false);
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         try {
             for (Lease lease : leases) {
@@ -123,7 +123,7 @@ final class LeaseGroup implements Lease {
             }
             throw failure;
         }
-        ThreadFrames.setCurrent(frames.getFirst(), this);
+        ThreadHolds.setCurrent(frames.getFirst(), this);
         return () -> closeFrames(frames);
     }
 
@@ -136,7 +136,7 @@ final class LeaseGroup implements Lease {
             frames.forEach(LeaseFrame::leave);
             return Lease.super.attach();
         }
-        ThreadFrames.setCurrent(frames.getFirst(), this);
+        ThreadHolds.setCurrent(frames.getFirst(), this);
         return () -> frames.forEach(LeaseFrame::leave);
     }
 
@@ -158,16 +158,13 @@ final class LeaseGroup implements Lease {
     /** Closes the first lease last, so that its next holder finds the other resources free. */
     @Override
     public void close() {
-        for (int i = leases.size() - 1; i >= 0; i--) {
-            leases.get(i).close();
-        }
+        leases.reversed().forEach(Lease::close);
     }
 
     /** Closes all leases before waiting, so that their releases share one call to the store. */
     @Override
     public boolean closeAndWait() {
-        close();
-        return leases.stream().allMatch(Lease::closeAndWait);
+        return Leases.closeAndWait(leases.reversed());
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.coordination.lock;
 
 import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.Hold;
+import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.Wait;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.internal.Delays;
@@ -16,11 +19,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,12 +33,9 @@ import org.slf4j.LoggerFactory;
  * the same grant, and closing the last handle releases the lock. Changes run as steps of the resource's
  * {@link ResourceLock} state machine, under the lock of its {@link Stripe}.
  */
-final class LeaseHandle implements FenceableLease {
+final class LeaseHandle implements FenceableLease, WaitOutcome {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-
-    private static final AtomicIntegerFieldUpdater<LeaseHandle> CLOSED =
-            AtomicIntegerFieldUpdater.newUpdater(LeaseHandle.class, "closed");
 
     /**
      * Measured in real time, so that it bounds a caller's wait even if the manager is closed or its clock is frozen.
@@ -46,20 +45,27 @@ final class LeaseHandle implements FenceableLease {
     private final Grant grant;
     private final ManagerContext manager;
 
-    /** Null unless this is a view, which does not count as a handle of the grant. */
-    private final @Nullable Boolean isViewFenced;
+    private final Origin origin;
 
-    /** Used only by the thread of the transaction that keeps this handle. */
-    private boolean isRetained;
+    /** The handle from which this one was derived, or this one itself. */
+    private final LeaseHandle source;
+
+    private final boolean isFenced;
+    private final @Nullable Object use;
 
     /** A stale value makes no difference, as each thread only compares it with itself. */
     private @Nullable Thread closedBy;
 
-    /** Set to 1 once closed. Updated only through {@link #CLOSED}. */
-    private volatile int closed;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /** The counter of closed handles for the thread that blocked to acquire this handle. Null if no thread blocked. */
-    private @Nullable AtomicInteger threadClosedCount;
+    private enum Origin {
+        GRANT,
+        TURN,
+        /** Another handle for the work of its source. */
+        COPY,
+        /** Its source with other settings. It does not count as a handle of the grant. */
+        VIEW
+    }
 
     /**
      * The parts of a manager that its handles use.
@@ -70,72 +76,97 @@ final class LeaseHandle implements FenceableLease {
     record ManagerContext(
             TimeSource time,
             Function<Resource, Stripe> stripes,
-            ThreadFrames frames,
-            AtomicBoolean hasSharedLeases,
-            WorkListeners workListeners,
+            ThreadHolds threads,
+            Listeners listeners,
             HoldLimit holdLimit,
-            UnaryOperator<Runnable> callbackDispatcher) {}
+            UnaryOperator<Runnable> callbackDispatcher) {
 
-    LeaseHandle(Grant grant, ManagerContext manager) {
-        this(grant, manager, null);
+        /** See {@link Holders#findBlockers}. */
+        List<LeaseOwner> findBlockers(Resource resource, @Nullable Caller caller) {
+            Grant grant = stripes.apply(resource).read(resource, ResourceLock::held);
+            return grant == null || grant.hasEnded() || grant.storeLease.isExpired(time.now())
+                    ? List.of()
+                    : grant.holders.findBlockers(caller);
+        }
     }
 
-    private LeaseHandle(Grant grant, ManagerContext manager, @Nullable Boolean isViewFenced) {
-        this.isViewFenced = isViewFenced;
+    private LeaseHandle(
+            Grant grant,
+            ManagerContext manager,
+            Origin origin,
+            @Nullable LeaseHandle source,
+            boolean isFenced,
+            @Nullable Object use) {
         this.grant = grant;
         this.manager = manager;
+        this.origin = origin;
+        this.source = source == null ? this : source.counted();
+        this.isFenced = isFenced;
+        this.use = use;
+    }
+
+    static LeaseHandle openFirst(Grant grant, ManagerContext manager, @Nullable Object use) {
+        LeaseHandle first = new LeaseHandle(grant, manager, Origin.GRANT, null, grant.waiter.options.fenced(), use);
+        grant.holders.openFirst(first);
+        return first;
+    }
+
+    /** Returns another handle for the caller, or null if the lease has ended or it is not the caller's turn. */
+    @Nullable
+    LeaseHandle tryEnter(Caller caller) {
+        LeaseHandle entered = new LeaseHandle(
+                grant,
+                manager,
+                Origin.TURN,
+                null,
+                grant.waiter.options.fenced(),
+                caller.options().use());
+        return !remaining().isZero() && grant.holders.tryEnter(caller, entered) ? entered : null;
+    }
+
+    private LeaseHandle counted() {
+        return origin == Origin.VIEW ? source : this;
+    }
+
+    /** Returns the leases that were newly granted, and not entered. */
+    static List<Lease> findGranted(Lease lease) {
+        List<Lease> granted = new ArrayList<>(1);
+        forEach(lease, granted::add);
+        granted.removeIf(handle -> ((LeaseHandle) handle).origin != Origin.GRANT);
+        return granted;
     }
 
     /** Runs the action for a handle, or for each handle of a group. Leases of other types are skipped. */
     static void forEach(Lease lease, Consumer<LeaseHandle> action) {
-        if (lease instanceof LeaseHandle handle) {
-            action.accept(handle);
-            return;
-        }
-        for (Lease resourceLease : lease.byResource().values()) {
-            if (resourceLease instanceof LeaseHandle handle) {
-                action.accept(handle);
-            }
-        }
+        FenceableLease.forEach(lease, handle -> action.accept((LeaseHandle) handle));
     }
 
     /** Fences all resources at once, and before any listener reads. */
-    static Lease prepareThreadFor(Lease lease) {
-        Lease first = lease instanceof LeaseHandle
-                ? lease
-                : lease.byResource().values().iterator().next();
-        if (first instanceof LeaseHandle handle) {
-            handle.manager.workListeners.fence(() -> {
-                List<FenceableLease> handles = new ArrayList<>(1);
-                forEach(lease, handles::add);
-                return handles;
-            });
-        }
-        return notifyWorkListeners(lease);
-    }
-
-    static Lease prepareAsyncBodyFor(Lease lease) {
+    static Lease prepareThreadFor(Lease lease, boolean isAsync) {
         List<LeaseHandle> handles = new ArrayList<>(1);
         forEach(lease, handles::add);
         if (!handles.isEmpty()) {
-            handles.get(0).manager.workListeners.fenceAsync(List.copyOf(handles));
+            Listeners listeners = handles.getFirst().manager.listeners;
+            // Also for re-entry, because the thread may be in another transaction by then
+            listeners.all.forEach(listener -> listener.beforeWork(List.copyOf(handles), isAsync));
+            handles.forEach(handle -> listeners.beforeWork(handle, handle.grant.grantedAt.nanos()));
         }
-        return notifyWorkListeners(lease);
-    }
-
-    private static Lease notifyWorkListeners(Lease lease) {
-        forEach(lease, handle -> handle.manager.workListeners.beforeWork(handle, handle.grant.grantedAt.nanos()));
         return lease;
     }
 
     @Override
     public boolean isFenced() {
-        return isViewFenced == null ? grant.waiter.options.fenced() : isViewFenced;
+        return isFenced;
     }
 
     @Override
-    public Lease withFenced(boolean fenced) {
-        return new LeaseHandle(grant, manager, fenced);
+    public @Nullable Object use() {
+        return use;
+    }
+
+    @Override
+    public Lease view(@Nullable Boolean fenced, @Nullable Object otherUse) {
+        return new LeaseHandle(grant, manager, Origin.VIEW, this, fenced == null ? isFenced : fenced, otherUse);
     }
 
     @Override
@@ -161,23 +192,54 @@ final class LeaseHandle implements FenceableLease {
 
     @Override
     public void markRetained() {
-        isRetained = true;
+        change(Hold.Kind.BOUND, Hold.Kind.KEPT);
+        // The work of the source may go on, and the rest of the transaction or saga must wait for it
+        if (origin == Origin.COPY) {
+            grant.holders.moveBelow(this, source);
+        }
+    }
+
+    void change(Hold.Kind from, Hold.Kind to) {
+        grant.holders.holdsOf(this).stream().filter(hold -> hold.is(from)).forEach(hold -> hold.owner.change(hold, to));
     }
 
     @Override
     public boolean isRetained() {
-        return isRetained;
+        return grant.holders.holdsOf(this).stream().anyMatch(hold -> hold.is(Hold.Kind.KEPT));
     }
 
     @Override
-    public void share(Sharing sharing) {
-        manager.hasSharedLeases.set(true);
-        GrantUsers users;
-        synchronized (grant) {
-            users = Objects.requireNonNullElseGet(grant.users, GrantUsers::new);
-            grant.users = users;
-        }
-        users.add(this, sharing);
+    public void confineToThread() {
+        assignTo(manager.threads.owner(), Hold.Kind.CONFINED);
+    }
+
+    @Override
+    public void assignTo(LeaseOwner owner, Hold.Kind kind) {
+        begin(new Hold(owner, this, grant.waiter.requested, kind), hold -> !(hold instanceof LeaseFrame));
+    }
+
+    void begin(Hold hold, Predicate<Hold> replaced) {
+        grant.holders.begin(counted(), hold, replaced);
+    }
+
+    void end(Predicate<Hold> filter) {
+        grant.holders.end(counted(), filter);
+    }
+
+    @Override
+    public void announce() {
+        offerTurn();
+        grant.holders.holdsOf(this).forEach(hold -> hold.owner.waits().forEach(Wait::breakDeadlocks));
+    }
+
+    private void offerTurn() {
+        boolean unused = grant.holders.findOwnersOnTop().stream()
+                .flatMap(owner -> owner.waits().stream())
+                .anyMatch(wait -> wait.offerTurn(grant.waiter.requested));
+    }
+
+    boolean belongsTo(ThreadHolds threads) {
+        return manager.threads == threads;
     }
 
     @Override
@@ -188,8 +250,7 @@ final class LeaseHandle implements FenceableLease {
     @Override
     public LockNotAcquiredException toBusyException(String explanation) {
         Duration waited = Duration.ofNanos(manager.time.nanos() - grant.waiter.startedAt.nanos());
-        return new LockNotAcquiredException(
-                grant.waiter.requested, Refusal.busy(null).withBottleneck(explanation), waited);
+        return LockNotAcquiredException.busy(grant.waiter.requested, waited, explanation);
     }
 
     /** An election closes the lost lease of a leader whose methods are still running. */
@@ -266,7 +327,7 @@ final class LeaseHandle implements FenceableLease {
         Objects.requireNonNull(listener, "listener");
         Runnable callback =
                 manager.callbackDispatcher.apply(() -> notifyListener(listener, Objects.requireNonNull(grant.loss())));
-        grant.lossListeners().add(loss -> callback.run());
+        grant.lossListeners.add(loss -> callback.run());
     }
 
     @Override
@@ -298,17 +359,18 @@ final class LeaseHandle implements FenceableLease {
     @Override
     public Lease reenter() {
         ensureHeld();
-        if (!grant.openHandle()) {
+        LeaseHandle copy = new LeaseHandle(grant, manager, Origin.COPY, this, grant.waiter.options.fenced(), use);
+        if (!grant.holders.openBeside(counted(), copy)) {
             throw new IllegalStateException(
                     "The lease on " + resource() + " was released in the meantime. Acquire a new one.");
         }
-        return new LeaseHandle(grant, manager);
+        return copy;
     }
 
     @Override
     public LeaseFrame enter() {
         ensureHeld();
-        prepareThreadFor(this);
+        prepareThreadFor(this, false);
         return pushFrame(grant.waiter.options.onLost());
     }
 
@@ -318,20 +380,14 @@ final class LeaseHandle implements FenceableLease {
     }
 
     LeaseFrame pushFrame(OnLost onLost) {
-        // From now on, only a LeaseFrame identifies the holding thread: a lease that outlives its frame belongs to
-        // asynchronous work
-        grant.isWithoutFrame = false;
-        return manager.frames.push(this, onLost);
+        return manager.threads.push(this, onLost);
     }
 
     @Override
     public void close() {
         announceRelease();
         if (closeHandle()) {
-            manager.stripes.apply(resource()).step(resource(), (lock, now) -> {
-                lock.onReleased(grant, now);
-                return lock;
-            });
+            step((lock, now) -> lock.onReleased(grant, now));
         }
     }
 
@@ -412,47 +468,36 @@ final class LeaseHandle implements FenceableLease {
     }
 
     private void announceRelease() {
-        if (isFenced() && !isClosed() && grant.hasSingleHandle()) {
-            manager.workListeners.beforeRelease(this);
+        Predicate<Hold> isOtherHandle = hold ->
+                hold.lease instanceof LeaseHandle other && other != this && other.grant == grant && !other.isClosed();
+        if (isFenced
+                && origin != Origin.VIEW
+                && !isClosed()
+                && manager.threads.owner().find(grant.waiter.requested, isOtherHandle) == null) {
+            manager.listeners.all.forEach(listener -> listener.beforeRelease(this));
         }
-    }
-
-    /** Marks the calling thread as the holder before it receives the handle. */
-    void assignToCallingThread() {
-        threadClosedCount = manager.frames.countHandle();
-        // A permit may be granted before its caller has started to block
-        grant.waiter.thread = RunningBody.thread();
-        grant.isWithoutFrame = true;
-        if (isFenced()) {
-            manager.frames.addWithoutFrame(this);
-        }
-    }
-
-    @Override
-    public void confineToThread() {
-        grant.isConfined = true;
     }
 
     /** Returns true if this call closed the last handle of the grant. */
     private boolean closeHandle() {
-        if (!CLOSED.compareAndSet(this, 0, 1) || isViewFenced != null) {
+        if (isClosed.getAndSet(true) || origin == Origin.VIEW) {
             return false;
         }
         closedBy = RunningBody.thread();
-        if (threadClosedCount != null) {
-            grant.isWithoutFrame = false;
-            threadClosedCount.incrementAndGet();
-            manager.frames.notifyListeners();
+        boolean isLast = grant.holders.close(this);
+        manager.listeners.onThreadChanged();
+        if (!isLast) {
+            offerTurn();
         }
-        return grant.closeHandle();
+        return isLast;
     }
 
     private void step(BiConsumer<ResourceLock, Moment> step) {
-        manager.stripes.apply(resource()).stepIfPresent(resource(), step);
+        manager.stripes.apply(resource()).run(resource(), step);
     }
 
     boolean isClosed() {
-        return closed == 1;
+        return isClosed.get();
     }
 
     Grant grant() {

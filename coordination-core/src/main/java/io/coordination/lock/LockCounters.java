@@ -4,6 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the waiters and resources of a manager, and rejects acquisitions that exceed its limits. */
@@ -24,20 +25,28 @@ final class LockCounters {
     /**
      * Admits an acquisition. Returns the reason why it is rejected, or null if it is accepted. An accepted acquisition
      * is counted until its wait ends.
+     *
+     * @param waitersOfLock counts those that already wait for the same lock
      */
     @Nullable
-    Refusal admit() {
+    Refusal admit(IntSupplier waitersOfLock) {
         if (shuttingDown) {
             return Refusal.SHUT_DOWN;
         }
         if (!hasResourceCapacity()) {
             return Refusal.FULL;
         }
-        if (waiterCount.incrementAndGet() > maximumWaiting) {
+        int waiting = waiterCount.incrementAndGet();
+        if (waiting > maximumWaiting && !isExempt(waitersOfLock.getAsInt(), waiting)) {
             waiterCount.decrementAndGet();
             return Refusal.FULL;
         }
         return null;
+    }
+
+    /** The queue of a hot lock must not shut out the callers of other locks. The limit of resources bounds the first waiters. */
+    private boolean isExempt(int waitersOfLock, int waiting) {
+        return waitersOfLock == 0 || waitersOfLock < maximumWaiting / 100 && waiting <= 2L * maximumWaiting;
     }
 
     boolean hasResourceCapacity() {

@@ -2,8 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.Internal;
 import io.coordination.ProcessId;
-import io.coordination.lock.internal.FencingListener;
-import io.coordination.lock.internal.WaitTracer;
+import io.coordination.lock.internal.LeaseListener;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemTimeSource;
 import io.coordination.runtime.internal.Bounds;
@@ -11,10 +10,12 @@ import io.coordination.time.HybridClock;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +33,7 @@ public final class LockManagerBuilder {
     final List<LockObserver> observers = new ArrayList<>();
     final List<LockedWorkListener> workListeners = new ArrayList<>();
 
-    @Nullable
-    FencingListener fencing;
-
-    @Nullable
-    LeaseGuard guard;
-
-    @Nullable
-    WaitTracer waitTracer;
+    final Set<LeaseListener> listeners = new LinkedHashSet<>();
 
     TimeSource timeSource = new SystemTimeSource();
     Executor executor = Callbacks.defaultExecutor();
@@ -151,45 +145,24 @@ public final class LockManagerBuilder {
     }
 
     /**
-     * Sets the listener that fences transactions.
+     * Adds a listener that takes part in acquisitions; may be called several times.
      *
      * @hidden
      */
     @Internal
-    public LockManagerBuilder fencing(FencingListener value) {
-        fencing = Objects.requireNonNull(value, "fencing");
+    public LockManagerBuilder listener(LeaseListener value) {
+        listeners.add(value);
         return this;
     }
 
     /** Adds a listener that prepares a thread for its work under a lease; may be called several times. */
     public LockManagerBuilder workListener(LockedWorkListener value) {
         workListeners.add(Objects.requireNonNull(value, "workListener"));
-        return this;
+        return value instanceof LeaseListener listener ? listener(listener) : this;
     }
 
-    /**
-     * Sets a guard that checks each new lease before its caller receives it.
-     *
-     * @hidden
-     */
-    @Internal
-    public LockManagerBuilder guard(LeaseGuard value) {
-        guard = Objects.requireNonNull(value, "guard");
-        return this;
-    }
-
-    /**
-     * Sets the tracer for acquisitions that have to wait.
-     *
-     * @hidden
-     */
-    @Internal
-    public LockManagerBuilder waitTracer(WaitTracer value) {
-        waitTracer = Objects.requireNonNull(value, "waitTracer");
-        return this;
-    }
-
-    /** Sets the maximum number of waiting acquisitions. Further acquisitions are refused. The default is 10,000. */
+    /** Sets the maximum number of waiting acquisitions. Further ones are refused, unless few others wait for their lock.
+     * The default is 10,000. */
     public LockManagerBuilder maximumWaiting(int value) {
         maximumWaiting = Bounds.requirePositive("maximumWaiting", value);
         return this;
@@ -225,6 +198,6 @@ public final class LockManagerBuilder {
      */
     @Internal
     public static Optional<LongWaits> findLongWaits(DistributedLockManager manager) {
-        return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();
+        return manager instanceof StripedLockManager built ? Optional.of(built.acquirer.blocked) : Optional.empty();
     }
 }

@@ -25,6 +25,16 @@ public class LockNotAcquiredException extends CoordinationException {
     private final Reason reason;
     private final boolean isIntended;
 
+    /**
+     * {@return an exception for a busy lock, with its own explanation}
+     *
+     * @hidden
+     */
+    @Internal
+    public static LockNotAcquiredException busy(Resource lock, Duration waited, String explanation) {
+        return new LockNotAcquiredException(lock, Refusal.busy(null).withBottleneck(explanation), waited);
+    }
+
     LockNotAcquiredException(Resource resource, Refusal refusal, Duration waited) {
         super(LogText.of(refusal.toMessage(resource, waited)), refusal.cause());
         this.resource = resource;

@@ -45,7 +45,8 @@ public final class LockOptions {
         RENEW,
         MINIMUM_HOLD,
         PERMITS,
-        FENCED
+        FENCED,
+        USE
     }
 
     private final OptionValues<Option> values;
@@ -238,6 +239,21 @@ public final class LockOptions {
     @Internal
     public static LockOptions builtIn() {
         return DEFAULTS.withFenced(false).asConfigured();
+    }
+
+    /**
+     * {@return a copy that tells the manager's listeners how the lease is used}
+     *
+     * @hidden
+     */
+    @Internal
+    public LockOptions withUse(Object value) {
+        return new LockOptions(values.with(Option.USE, value));
+    }
+
+    @Nullable
+    Object use() {
+        return values.get(Option.USE);
     }
 
     /** Returns the maximum time for which a lease is held while its holder is still running. */

@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Acquires the locks of annotated methods and operations. A single plain lock goes through {@code acquire} or
@@ -41,16 +39,6 @@ public final class LockSets {
         return locks.isPlainLock() && !held.containsKey(locks.resources().get(0))
                 ? manager.acquireAsync(locks.resources().get(0), locks.options().get(0))
                 : manager.acquireAllAsync(locks, held);
-    }
-
-    /** Whether a request waits for the holder of the other locks. It does not for a permit, because others may be free. */
-    public static boolean waitsFor(LockSet requested, @Nullable LockSet held) {
-        return held != null
-                && !requested.waitAtMost().isZero()
-                && IntStream.range(0, requested.resources().size())
-                        .anyMatch(i -> requested.options().get(i).permits() == 1
-                                && held.resources()
-                                        .contains(requested.resources().get(i)));
     }
 
     /**

@@ -2,7 +2,6 @@ package io.coordination.lock;
 
 import io.coordination.Internal;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of one manager that hold a lease and have been waiting for another lease for at least 1.5 s. Used to
@@ -28,11 +27,4 @@ public interface LongWaits {
 
     /** Ends the victim's wait with a {@link LockDeadlockException}. Does nothing if that wait has already ended. */
     void abortVictim(Deadlock deadlock);
-
-    /**
-     * {@return the same waits, with holders that may have passed their leases to other threads, or null if these are not tracked} Its victims are logged instead of aborted.
-     */
-    default @Nullable LongWaits suspected() {
-        return null;
-    }
 }

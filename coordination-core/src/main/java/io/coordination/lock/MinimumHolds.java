@@ -63,7 +63,6 @@ final class MinimumHolds {
     /** Called when the work has ended before the minimum hold time has elapsed. */
     static void onWorkEnded(Grant ended, Moment now, Queue<Effect> effects) {
         if (ended.storedHold != null) {
-            ended.storedHold.resetConfirmationIfRenewed();
             ended.storedHold.retryUnlessOutstanding(now);
             tick(ended, now, effects);
         }

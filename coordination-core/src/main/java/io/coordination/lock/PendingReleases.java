@@ -81,9 +81,9 @@ final class PendingReleases {
     }
 
     private @Nullable PendingRelease find(Ticket ticket) {
-        for (int i = 0; i < pending.size(); i++) {
-            if (pending.get(i).effect.ticket().equals(ticket)) {
-                return pending.get(i);
+        for (PendingRelease release : pending) {
+            if (release.effect.ticket().equals(ticket)) {
+                return release;
             }
         }
         return null;

@@ -245,6 +245,7 @@ final class PermitQueue {
     private void dequeueServed(Waiter first) {
         remove(first);
         busyPermits.clear();
+        lastSearchRefusal = null;
     }
 
     private boolean remove(Waiter caller) {
@@ -376,7 +377,7 @@ final class PermitQueue {
         if (refusals.isEmpty() && lastSearchRefusal != null) {
             return lastSearchRefusal;
         }
-        if (refusals.isEmpty() && !caller.isSingleAttempt() && !searches.isEmpty()) {
+        if (refusals.isEmpty() && !caller.isSingleAttempt() && !caller.isReported && !searches.isEmpty()) {
             return Refusal.storeUnavailable(new TimeoutException("no response before the wait timed out"));
         }
         return refusals.stream()

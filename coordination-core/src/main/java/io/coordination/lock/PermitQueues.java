@@ -84,6 +84,11 @@ final class PermitQueues {
         return Set.copyOf(queues.keySet());
     }
 
+    int countCallers(Resource lock) {
+        ActiveQueue active = queues.get(lock);
+        return active == null ? 0 : active.stepper.take(nanos -> active.queue.callers.queue.size());
+    }
+
     /** Returns the waiting callers in queue order. */
     List<Waiter> callers(Resource lock) {
         ActiveQueue active = queues.get(lock);
@@ -98,16 +103,11 @@ final class PermitQueues {
     }
 
     private void release(Waiter waiter) {
-        manager.stripes
-                .apply(waiter.resource)
-                .stepIfPresent(waiter.resource, (lock, now) -> lock.cancelWait(waiter, now));
+        updateLock(waiter.resource, (lock, now) -> lock.cancelWait(waiter, now));
     }
 
     private void updateLock(Resource permit, BiConsumer<ResourceLock, Moment> step) {
-        manager.stripes.apply(permit).step(permit, (lock, now) -> {
-            step.accept(lock, now);
-            return lock;
-        });
+        manager.stripes.apply(permit).run(permit, step);
     }
 
     /**
@@ -221,8 +221,7 @@ final class PermitQueues {
 
         @Override
         public void join(Placeholder placeholder) {
-            placeholder.firstResponse.thenRun(
-                    () -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
+            placeholder.waiting.thenRun(() -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
             placeholder.thenAccept(
                     outcome -> step((unusedQueue, now) -> queue.onPlaceholderEnded(placeholder, outcome, now)));
             stepper.afterwards(() -> {

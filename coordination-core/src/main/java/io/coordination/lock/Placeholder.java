@@ -2,7 +2,6 @@ package io.coordination.lock;
 
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Waits for one permit on behalf of a {@link PermitQueue}, which passes the grant on to its first caller. To a
@@ -17,9 +16,6 @@ final class Placeholder extends Waiter {
      * own ticket may be replaced later.
      */
     final Ticket callerTicket;
-
-    /** Completes if the first attempt ends without a grant. */
-    final CompletableFuture<Boolean> firstResponse = new CompletableFuture<>();
 
     Placeholder(Permit permit, Waiter caller, Moment now) {
         super(
@@ -40,7 +36,7 @@ final class Placeholder extends Waiter {
         switch (effect) {
             case Effect.DeliverGrant delivery -> placeholder.complete(delivery.grant());
             case Effect.Refuse refuse -> placeholder.complete(refuse.refusal());
-            case Effect.Waiting _ -> placeholder.firstResponse.complete(true);
+            case Effect.Waiting _ -> placeholder.waiting.complete(true);
             default -> {}
         }
         return true;

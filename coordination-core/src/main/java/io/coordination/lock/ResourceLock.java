@@ -42,6 +42,11 @@ final class ResourceLock {
 
     private boolean isShuttingDown;
 
+    /** When the last grant ended, and who had it. */
+    private long busyUntil = Long.MIN_VALUE;
+
+    private @Nullable Holder lastHolder;
+
     ResourceLock(Resource resource, Tickets tickets, Queue<Effect> effects) {
         this.resource = resource;
         this.tickets = tickets;
@@ -360,6 +365,8 @@ final class ResourceLock {
     }
 
     private void clearGrant(Moment now) {
+        busyUntil = now.nanos();
+        lastHolder = grant == null ? lastHolder : grant.waiter.holder;
         grant = null;
         Waiter next = waiters.queue.peek();
         if (next != null) {
@@ -414,10 +421,20 @@ final class ResourceLock {
     }
 
     void refuseTimedOutWaiters(Moment now) {
-        List<Waiter> timedOut = waiters.removeTimedOut(now);
-        if (!timedOut.isEmpty()) {
-            refuse(timedOut, grant == null && storeRequest != null ? storeRequest.refusalOnTimeout() : refusal(), now);
+        for (Waiter waiter : waiters.removeTimedOut(now)) {
+            effects.add(new Effect.Refuse(waiter, refusalOnTimeout(waiter), now));
         }
+        withdrawIfNoWaiters(now);
+    }
+
+    /** Without any response from the store, the lock is known to be busy only if the waiter has queued behind a grant. */
+    private Refusal refusalOnTimeout(Waiter waiter) {
+        if (storeRequest == null || storeRequest.hasResponse()) {
+            return refusal();
+        }
+        return waiter.startedAt.nanos() < busyUntil
+                ? Refusal.busy(Objects.toString(lastHolder, null))
+                : Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"));
     }
 
     private void refuse(List<Waiter> refused, Refusal refusal, Moment now) {

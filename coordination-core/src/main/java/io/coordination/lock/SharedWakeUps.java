@@ -199,7 +199,7 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /** Notifies only the listeners in this process. */
-    void notifyLocalListeners(Resource resource) {
+    public void notifyLocalListeners(Resource resource) {
         listeners.forEach(listener -> listener.accept(resource));
     }
 

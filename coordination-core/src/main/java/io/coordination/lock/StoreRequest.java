@@ -3,7 +3,6 @@ package io.coordination.lock;
 import io.coordination.runtime.internal.ExponentialBackoff;
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,15 +131,6 @@ final class StoreRequest {
 
     Refusal refusal() {
         return failure == null ? Refusal.busy(busy == null ? null : busy.holder()) : Refusal.storeUnavailable(failure);
-    }
-
-    /**
-     * Returns the refusal for a waiter that timed out. Without any response, it is unknown whether the lock is busy.
-     */
-    Refusal refusalOnTimeout() {
-        return !hasResponse() && outstanding != null
-                ? Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"))
-                : refusal();
     }
 
     /** Returns the latest response stating that another process holds the lease, or null if there was none. */

@@ -22,7 +22,6 @@ final class StoredHold {
     private long nextAttemptAt;
     private long requestedUntil;
     private long confirmedUntil;
-    private Moment confirmedFrom;
 
     /** Whether the lease has expired for its holder. Nothing is sent after that. */
     boolean hasExpired;
@@ -37,7 +36,6 @@ final class StoredHold {
         this.storeLease = storeLease;
         this.maxRenewal = maxRenewal.toNanos();
         this.since = now;
-        this.confirmedFrom = now;
     }
 
     void endAt(long end, Moment now) {
@@ -101,20 +99,7 @@ final class StoredHold {
         // The response may belong to an earlier request of the same length
         long end = Math.min(request.sentAt().nanos(), answer.countsFrom().nanos())
                 + request.lease().toNanos();
-        if (end > confirmedUntil) {
-            confirmedUntil = end;
-            confirmedFrom = request.sentAt();
-        }
-    }
-
-    /**
-     * Discards the confirmation if the lease was renewed since, because a store written for release 0.1 or 0.2 may let
-     * an ordinary renewal shorten the lease.
-     */
-    void resetConfirmationIfRenewed() {
-        if (storeLease.isRenewedAfter(confirmedFrom)) {
-            confirmedUntil = 0;
-        }
+        confirmedUntil = Math.max(confirmedUntil, end);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +38,8 @@ final class Stripe {
 
     private final Mutex lock = new Mutex();
     private final Map<Resource, Entry> entries = new HashMap<>();
-    final TreeSet<Entry> timers = new TreeSet<>((first, second) -> first.timer != second.timer
-            ? Long.compare(first.timer, second.timer)
-            : Long.compare(first.number, second.number));
+    final TreeSet<Entry> timers = new TreeSet<>(
+            Comparator.<Entry>comparingLong(entry -> entry.timer).thenComparingLong(entry -> entry.number));
     private long nextNumber;
 
     /** A resource that this process holds or waits for. */
@@ -96,22 +96,12 @@ final class Stripe {
         return result;
     }
 
-    /** Runs a step if this process holds or waits for the resource. */
-    void stepIfPresent(Resource resource, BiConsumer<ResourceLock, Moment> step) {
-        Entry entry;
-        Effect first;
-        lock.lock();
-        try {
-            entry = entries.get(resource);
-            if (entry == null) {
-                return;
-            }
-            step.accept(entry.lock, time.now());
-            first = claimEffects(entry);
-        } finally {
-            lock.unlock();
-        }
-        drainEffects(entry, first);
+    /** Runs a step that has no result. */
+    void run(Resource resource, BiConsumer<ResourceLock, Moment> step) {
+        step(resource, (resourceLock, now) -> {
+            step.accept(resourceLock, now);
+            return resourceLock;
+        });
     }
 
     /** Runs the steps that are due, and returns when the next step is due. */
@@ -143,7 +133,7 @@ final class Stripe {
     void shutDown() {
         List<Resource> resources = new ArrayList<>();
         forEach((resource, resourceLock) -> resources.add(resource));
-        resources.forEach(resource -> stepIfPresent(resource, ResourceLock::shutDown));
+        resources.forEach(resource -> run(resource, ResourceLock::shutDown));
     }
 
     /**
@@ -157,7 +147,7 @@ final class Stripe {
         for (Grant grant : held) {
             RunningBody work = grant.runningBody;
             if (work != null && work.isExiting()) {
-                stepIfPresent(grant.waiter.resource, (resourceLock, now) -> resourceLock.onReleased(grant, now));
+                run(grant.waiter.resource, (resourceLock, now) -> resourceLock.onReleased(grant, now));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
-import io.coordination.lock.internal.WaitTracer;
+import io.coordination.lock.internal.Hold;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.time.Alarm;
@@ -15,15 +16,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -37,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * The default lock manager. It delegates each call to the resource's {@link ResourceLock}, under the lock of its
  * {@link Stripe}.
  */
-final class StripedLockManager implements DistributedLockManager {
+final class StripedLockManager implements DistributedLockManager, Acquirer.Queues {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -52,17 +49,13 @@ final class StripedLockManager implements DistributedLockManager {
     private final Tickets tickets;
     private final @Nullable Scheduler ownedScheduler;
     private final LockCounters counters;
-    private final @Nullable WaitTracer waitTracer;
     private final Alarm alarm;
     private final EffectRunner runner;
     private final Stripe[] stripes = new Stripe[STRIPE_COUNT];
-    private final ThreadFrames frames;
-    final BlockedHolders blockedHolders;
+    private final Listeners listeners;
+    private final ThreadHolds threads;
+    final Acquirer acquirer;
     private final PermitQueues permits;
-
-    private final GuardedLeases guardedLeases;
-    private final AtomicBoolean hasSharedLeases = new AtomicBoolean();
-    private final LeaseHandle.ManagerContext handleContext;
 
     private final WakeUps.@Nullable Subscription wakeUps;
 
@@ -73,27 +66,18 @@ final class StripedLockManager implements DistributedLockManager {
         this.configured = new ConfiguredOptions(builder.defaultOptions, builder.namedOptions, builder.optionsKeyMapper);
         this.maxLease = store.longestLease();
         this.tickets = tickets;
-        this.frames = new ThreadFrames(builder.workListeners);
-        this.waitTracer = builder.waitTracer;
-        this.guardedLeases = new GuardedLeases(builder.guard);
+        this.listeners = new Listeners(builder.listeners, builder.workListeners, time);
+        this.threads = new ThreadHolds(listeners);
         Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(time);
         this.ownedScheduler = builder.scheduler != null ? null : scheduler;
         this.counters = new LockCounters(builder.maximumWaiting, builder.maximumResources);
         this.runner = new EffectRunner(store, builder.observers, counters, this::stripe, time);
-        this.handleContext = new LeaseHandle.ManagerContext(
-                time,
-                this::stripe,
-                frames,
-                hasSharedLeases,
-                new WorkListeners(builder.workListeners, builder.fencing, time),
-                new HoldLimit(maxLease),
-                this::toAsyncCallback);
-        if (builder.fencing != null) {
-            builder.fencing.connect(frames);
-        }
+        this.acquirer = new Acquirer(
+                this,
+                new LeaseHandle.ManagerContext(
+                        time, this::stripe, threads, listeners, new HoldLimit(maxLease), this::toAsyncCallback),
+                scheduler);
         this.alarm = new Alarm(scheduler, this::tick);
-        this.blockedHolders =
-                new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
 
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, runner::run, alarm, counters));
         this.permits = new PermitQueues(
@@ -101,13 +85,13 @@ final class StripedLockManager implements DistributedLockManager {
 
         this.wakeUps = builder.wakeUps == null
                 ? null
-                : builder.wakeUps.subscribe(
-                        resource -> stripe(resource).stepIfPresent(resource, ResourceLock::onWakeUp));
+                : builder.wakeUps.subscribe(resource -> stripe(resource).run(resource, ResourceLock::onWakeUp));
+        listeners.all.forEach(listener -> listener.connect(threads));
     }
 
     @Override
     public Lease acquire(Resource resource, LockOptions options) throws InterruptedException {
-        return prepareForWork(doAcquire(resource, configured.resolve(resource, options)));
+        return acquireForWork(() -> acquirer.acquire(resource, configured.resolve(resource, options)));
     }
 
     @Override
@@ -124,77 +108,54 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    /** Enters a lease that an operation keeps for the calling thread, or returns null if there is none. */
-    private @Nullable Lease enterShared(Resource resource, int permits, boolean isBlocking) {
-        for (GrantUsers users : findUsers(resource, permits)) {
-            Lease entered = users.tryEnter(isBlocking);
-            if (entered != null) {
-                return entered;
+    private interface Request {
+        Lease acquire() throws InterruptedException;
+    }
+
+    /** Hands the leases to their caller once the listeners have checked them, and have prepared its thread. */
+    private Lease acquireForWork(Request request) throws InterruptedException {
+        while (true) {
+            Lease lease = request.acquire();
+            try {
+                if (awaitCheck(lease)) {
+                    LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease, false), handle -> {
+                        handle.storeMinimumHold();
+                        handle.change(Hold.Kind.CONFINED, Hold.Kind.LOOSE);
+                    });
+                    return lease;
+                }
+                LeaseHandle.forEach(lease, LeaseHandle::closeUnused);
+            } catch (InterruptedException | RuntimeException | Error ex) {
+                LeaseHandle.forEach(lease, LeaseHandle::closeUnused);
+                lease.closeAndWait();
+                throw ex;
             }
         }
-        return null;
     }
 
-    private List<GrantUsers> findUsers(Resource resource, int permits) {
-        List<GrantUsers> found = new ArrayList<>(0);
-        for (int i = 0; i < permits && hasSharedLeases.get(); i++) {
-            Resource candidate = permits == 1 ? resource : new Permit(resource, i, permits).resource();
-            Grant grant = stripe(candidate).read(candidate, ResourceLock::held);
-            if (grant != null && grant.users != null) {
-                found.add(grant.users);
-            }
-        }
-        return found;
-    }
-
-    private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease reentered = frames.reenter(resource);
-        Lease entered = reentered == null ? enterShared(resource, options.permits(), true) : reentered;
-        return entered == null ? await(beginAcquisition(resource, options)) : entered;
-    }
-
-    private Lease prepareForWork(Lease lease) throws InterruptedException {
+    private boolean awaitCheck(Lease lease) throws InterruptedException {
         try {
-            guardedLeases.awaitCheck(lease);
-            LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease), LeaseHandle::storeMinimumHold);
-            return lease;
-        } catch (InterruptedException | RuntimeException | Error ex) {
-            LeaseHandle.forEach(lease, LeaseHandle::closeUnused);
-            lease.closeAndWait();
-            throw ex;
+            return listeners
+                    .check(LeaseHandle.findGranted(lease), threads.withEnteredOwners())
+                    .get();
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failure);
         }
     }
 
     @Override
     public CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options) {
-        return doAcquireAsync(resource, configured.resolve(resource, options), LeaseHandle::storeMinimumHold);
+        return acquireAsync(
+                resource,
+                configured.resolve(resource, options),
+                LeaseOwner.enteredByThread(),
+                LeaseHandle::storeMinimumHold);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
-    private CompletableFuture<Lease> doAcquireAsync(
-            Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
-        Lease shared = enterShared(resource, options.permits(), false);
-        if (shared != null) {
-            return CompletableFuture.completedFuture(shared);
-        }
-        Waiter waiter = beginAcquisition(resource, options);
+    private CompletableFuture<Lease> acquireAsync(
+            Resource resource, LockOptions options, List<LeaseOwner> owners, Consumer<LeaseHandle> onReady) {
         CompletableFuture<Lease> result = new CompletableFuture<>();
-        if (waiter.isDone()) {
-            completeAcquisition(waiter, result, onReady);
-        } else {
-            waiter.thenRunAsync(decorate(() -> completeAcquisition(waiter, result, onReady)), executor)
-                    .whenComplete((done, rejected) -> {
-                        if (rejected != null) {
-                            cancelWait(waiter);
-                            result.completeExceptionally(rejected);
-                        }
-                    });
-        }
-        result.whenComplete((lease, failure) -> {
-            if (result.isCancelled()) {
-                cancelWait(waiter);
-            }
-        });
+        acquirer.acquireAsync(new Caller(resource, options, owners, false, false), onReady, result);
         return result;
     }
 
@@ -208,11 +169,10 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     @Override
-    @SuppressWarnings("try") // the frame variable exists only to be closed
     public <T extends @Nullable Object, X extends Exception> T call(
             Resource resource, LockOptions options, LockedBody<T, X> body) throws InterruptedException, X {
         Lease lease = acquire(resource, options);
-        try (LeaseFrame frame = lease.enter()) {
+        try (var _ = lease.enter()) {
             return body.run(lease);
         } finally {
             lease.closeAndWait();
@@ -222,39 +182,40 @@ final class StripedLockManager implements DistributedLockManager {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAsync(
             Resource resource, LockOptions options, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAsync(resource, options), lease -> frames.startAsyncBody(lease, body));
+        return AsyncCall.run(acquireAsync(resource, options), lease -> threads.startAsyncBody(lease, body));
     }
 
     @Override
     public Lease acquireAll(LockSet locks) throws InterruptedException {
-        return prepareForWork(
-                BlockingGroupAcquisition.acquire(locks.mapOptions(configured::resolve), time, this::doAcquire));
+        return acquireForWork(
+                () -> BlockingGroupAcquisition.acquire(locks.mapOptions(configured::resolve), time, acquirer::acquire));
     }
 
     @Override
     public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
+        List<LeaseOwner> owners = LeaseOwner.enteredByThread();
         return new AsyncGroupAcquisition(
                         locks.mapOptions(configured::resolve),
                         held,
                         time,
-                        (resource, options) -> doAcquireAsync(resource, options, lease -> {}))
+                        (resource, options) -> acquireAsync(resource, options, owners, lease -> {}))
                 .start();
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> callAllAsync(
             LockSet locks, Function<? super Lease, ? extends CompletionStage<T>> body) {
-        return AsyncCall.run(acquireAllAsync(locks), lease -> frames.startAsyncBody(lease, body));
+        return AsyncCall.run(acquireAllAsync(locks), lease -> threads.startAsyncBody(lease, body));
     }
 
     @Override
     public Optional<Lease> current() {
-        return Optional.ofNullable(frames.innermost());
+        return threads.current();
     }
 
     @Override
     public void ensureHeld() {
-        frames.ensureHeld();
+        threads.ensureHeld();
     }
 
     @Override
@@ -293,10 +254,15 @@ final class StripedLockManager implements DistributedLockManager {
         }
         alarm.close();
         permits.close();
-        blockedHolders.close();
+        acquirer.blocked.close();
         if (ownedScheduler != null) {
             ownedScheduler.close();
         }
+    }
+
+    @Override
+    public CompletableFuture<?> callBackAfter(CompletableFuture<?> outcome, Runnable callback) {
+        return outcome.thenRunAsync(decorate(callback), executor);
     }
 
     private Runnable toAsyncCallback(Runnable task) {
@@ -306,76 +272,8 @@ final class StripedLockManager implements DistributedLockManager {
 
     // ---- waiting
 
-    private Lease await(Waiter waiter) throws InterruptedException {
-        waiter.thread = RunningBody.thread();
-        try {
-            Lease entered = awaitTurn(waiter);
-            if (entered != null) {
-                cancelWait(waiter);
-                return entered;
-            }
-            WaitOutcome outcome = awaitOutcome(waiter);
-            if (outcome instanceof Refusal refusal && waitsForOwnLease(waiter)) {
-                outcome = refusal.withBottleneck("This thread has acquired it before, and has not closed that lease."
-                        + " Use that lease, or make the lock reentrant with run, call or Lease.enter().");
-            }
-            LeaseHandle lease = toLeaseOrThrow(waiter, outcome);
-            lease.assignToCallingThread();
-            return lease;
-        } catch (InterruptedException interrupted) {
-            cancelWait(waiter);
-            throw interrupted;
-        } catch (ExecutionException unexpected) {
-            throw new IllegalStateException("A wait must not complete exceptionally", unexpected);
-        }
-    }
-
-    private boolean waitsForOwnLease(Waiter waiter) {
-        Grant held = stripe(waiter.resource).read(waiter.resource, ResourceLock::held);
-        return held != null
-                && held.isWithoutFrame
-                && !held.hasEnded()
-                && Objects.equals(held.waiter.thread, waiter.thread);
-    }
-
-    @SuppressWarnings("try") // the registration variable exists only to be closed
-    private WaitOutcome awaitOutcome(Waiter waiter) throws InterruptedException, ExecutionException {
-        Consumer<Refusal> refuse = refusal -> refuse(waiter, refusal);
-        if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
-            return guardedLeases.awaitOutcome(waiter, refuse);
-        }
-        frames.publish();
-        try (var blocked = blockedHolders.add(waiter, PermitQueues.candidateResources(waiter), refuse)) {
-            return guardedLeases.awaitOutcome(waiter, refuse);
-        }
-    }
-
-    /** Enters a lease of the caller's saga or transaction once its other work has left it. No release would come. */
-    private @Nullable Lease awaitTurn(Waiter waiter) throws InterruptedException, ExecutionException {
-        int permits = waiter.options.permits();
-        while (!waiter.isDone()
-                && findUsers(waiter.resource, permits).stream().anyMatch(GrantUsers::includesCallingThread)) {
-            try {
-                waiter.get(2, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException stillWaiting) {
-                Lease entered = enterShared(waiter.resource, permits, true);
-                if (entered != null) {
-                    return entered;
-                }
-            }
-        }
-        return null;
-    }
-
-    private Waiter beginAcquisition(Resource resource, LockOptions options) {
-        Waiter waiter = enqueue(resource, options);
-        if (waitTracer != null) {
-            waiter.trace(waitTracer);
-        }
-        return waiter;
-    }
-
-    private Waiter enqueue(Resource resource, LockOptions requestedOptions) {
+    @Override
+    public Waiter enqueue(Resource resource, LockOptions requestedOptions) {
         LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0
                 ? requestedOptions.withLease(maxLease)
                 : requestedOptions;
@@ -384,7 +282,7 @@ final class StripedLockManager implements DistributedLockManager {
             Permit.requireSpaceForSuffix(resource, options.permits());
             runner.reportPermitsRequested(resource, options.permits());
         }
-        Refusal refusal = counters.admit();
+        Refusal refusal = counters.admit(() -> countWaiters(resource));
         if (refusal == null && options.permits() == 1) {
             return stripe(resource).step(resource, (lock, now) -> acquireStep(lock, options, now));
         }
@@ -409,39 +307,26 @@ final class StripedLockManager implements DistributedLockManager {
         return new Holder(tickets.process(), RunningBody.threadName());
     }
 
-    private void completeAcquisition(Waiter waiter, CompletableFuture<Lease> result, Consumer<LeaseHandle> onReady) {
-        try {
-            guardedLeases.complete(result, toLeaseOrThrow(waiter, waiter.join()), onReady);
-        } catch (LockNotAcquiredException refused) {
-            result.completeExceptionally(refused);
-        }
+    private int countWaiters(Resource resource) {
+        Integer queued = stripe(resource).read(resource, lock -> lock.waiters.queue.size());
+        return Math.max(queued == null ? 0 : queued, permits.countCallers(resource));
     }
 
-    private LeaseHandle toLeaseOrThrow(Waiter waiter, WaitOutcome outcome) {
-        if (outcome instanceof Refusal refusal) {
-            Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.startedAt.nanos()));
-            throw refusal.deadlock() == null
-                    ? new LockNotAcquiredException(
-                            waiter.resource, refusal.withSingleAttempt(waiter.isSingleAttempt()), waited)
-                    : new LockDeadlockException(waiter.resource, refusal, waited);
-        }
-        return new LeaseHandle((Grant) outcome, handleContext);
-    }
-
-    private void cancelWait(Waiter waiter) {
-        waiter.onCancelled();
+    @Override
+    public void cancel(Waiter waiter) {
         if (waiter.options.permits() > 1) {
             permits.cancel(waiter);
         } else {
-            stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.cancelWait(waiter, now));
+            stripe(waiter.resource).run(waiter.resource, (lock, now) -> lock.cancelWait(waiter, now));
         }
     }
 
-    private void refuse(Waiter waiter, Refusal refusal) {
+    @Override
+    public void refuse(Waiter waiter, Refusal refusal) {
         if (waiter.options.permits() > 1) {
             permits.refuse(waiter, refusal);
         } else {
-            stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.refuse(waiter, refusal, now));
+            stripe(waiter.resource).run(waiter.resource, (lock, now) -> lock.refuse(waiter, refusal, now));
         }
     }
 

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.Internal;
 import io.coordination.lock.CallQueue.Limits;
+import io.coordination.lock.internal.FreeLockPolling;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
@@ -101,6 +102,16 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
                         return timedOut;
                     }
                 });
+    }
+
+    /**
+     * Lets the polling follow the store's answers.
+     *
+     * @hidden
+     */
+    @Internal
+    public void pollWith(FreeLockPolling polling) {
+        sender.polling = polling;
     }
 
     @Override

@@ -2,8 +2,7 @@ package io.coordination.lock;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
 /**
@@ -15,31 +14,21 @@ final class UnansweredSearches {
     private static final int MAX_SEARCHES = 10_000;
 
     /** The first permit of each search, by the release that withdraws the search. */
-    private final Map<LeaseRelease, Permit> firstPermits = new LinkedHashMap<>();
+    private final SequencedMap<LeaseRelease, Permit> firstPermits = new LinkedHashMap<>();
 
-    private final LongAdder forgotten = new LongAdder();
-    private volatile boolean isEmpty = true;
+    private long forgotten;
 
-    void add(Permit first, Ticket ticket) {
-        synchronized (firstPermits) {
-            firstPermits.put(new LeaseRelease(first.resource(), ticket), first);
-            if (firstPermits.size() > MAX_SEARCHES) {
-                firstPermits.remove(firstPermits.keySet().iterator().next());
-                forgotten.increment();
-            }
-            isEmpty = false;
+    synchronized void add(Permit first, Ticket ticket) {
+        firstPermits.put(new LeaseRelease(first.resource(), ticket), first);
+        if (firstPermits.size() > MAX_SEARCHES) {
+            firstPermits.pollFirstEntry();
+            forgotten++;
         }
     }
 
     /** Returns the further releases that a release needs. Empty unless it withdraws a failed search. */
-    List<LeaseRelease> otherPermits(Resource resource, Ticket ticket) {
-        if (isEmpty) {
-            return List.of();
-        }
-        Permit first;
-        synchronized (firstPermits) {
-            first = firstPermits.get(new LeaseRelease(resource, ticket));
-        }
+    synchronized List<LeaseRelease> otherPermits(Resource resource, Ticket ticket) {
+        Permit first = firstPermits.get(new LeaseRelease(resource, ticket));
         return first == null
                 ? List.of()
                 : IntStream.range(1, first.limit())
@@ -47,14 +36,11 @@ final class UnansweredSearches {
                         .toList();
     }
 
-    void remove(Resource resource, Ticket ticket) {
-        synchronized (firstPermits) {
-            firstPermits.remove(new LeaseRelease(resource, ticket));
-            isEmpty = firstPermits.isEmpty();
-        }
+    synchronized void remove(Resource resource, Ticket ticket) {
+        firstPermits.remove(new LeaseRelease(resource, ticket));
     }
 
-    long forgotten() {
-        return forgotten.sum();
+    synchronized long forgotten() {
+        return forgotten;
     }
 }

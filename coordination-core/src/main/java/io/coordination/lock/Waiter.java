@@ -1,6 +1,5 @@
 package io.coordination.lock;
 
-import io.coordination.lock.internal.WaitTracer;
 import io.coordination.time.Moment;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +31,8 @@ class Waiter extends CompletableFuture<WaitOutcome> {
     @Nullable
     Thread thread;
 
-    /** Set by the acquiring thread, which races with the thread that reports the wait. */
-    private volatile @Nullable WaitTrace trace;
-
-    private volatile boolean isWaiting;
+    /** Completes if the first attempt ends without a grant. */
+    final CompletableFuture<Boolean> waiting = new CompletableFuture<>();
 
     Waiter(Resource resource, LockOptions options, Holder holder, Ticket ticket, Moment startedAt) {
         this(resource, resource, options, holder, ticket, startedAt);
@@ -61,32 +58,6 @@ class Waiter extends CompletableFuture<WaitOutcome> {
         this.holder = holder;
         this.ticket = ticket;
         this.startedAt = startedAt;
-    }
-
-    /** Traces the wait, if there is or will be one. */
-    void trace(WaitTracer tracer) {
-        WaitTracer.Acquisition acquisition = isDone() || isSingleAttempt() ? null : tracer.prepare(requested.name());
-        if (acquisition != null) {
-            trace = new WaitTrace(this, acquisition);
-            if (isWaiting) {
-                onWaiting();
-            }
-        }
-    }
-
-    void onWaiting() {
-        isWaiting = true;
-        WaitTrace current = trace;
-        if (current != null) {
-            current.onWaiting();
-        }
-    }
-
-    void onCancelled() {
-        WaitTrace current = trace;
-        if (current != null) {
-            current.onCancelled();
-        }
     }
 
     /** Whether the wait time is zero, so that a single attempt decides the outcome. */

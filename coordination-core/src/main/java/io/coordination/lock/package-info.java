@@ -18,7 +18,8 @@
  * </ol>
  *
  * <p>The other features build on that: {@code GroupAcquisition} for several locks, {@code PermitQueue} for permits,
- * {@code ThreadFrames} for re-entry, and {@code BlockedHolders} for deadlocks.
+ * and {@code Acquirer} for re-entry and waiting. It records each {@code Hold} and each {@code Wait} with a
+ * {@code LeaseOwner}. {@code Holders} decides whose turn it is in a grant, and {@code WaitGraph} breaks deadlocks.
  */
 @NullMarked
 package io.coordination.lock;

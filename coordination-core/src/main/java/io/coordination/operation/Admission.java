@@ -14,7 +14,7 @@ sealed interface Admission {
     /**
      * A nested operation cannot start until the given blocker, a key or another operation, is released or has finished.
      */
-    record Blocked(Wait blocker) implements Admission {}
+    record Blocked(Blocker blocker) implements Admission {}
 
     /**
      * The submission was refused and nothing changed.

@@ -6,6 +6,9 @@ import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.Hold;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
 import java.time.Duration;
 import java.util.Objects;
@@ -49,34 +52,43 @@ final class CallLease {
     }
 
     /** Acquires the lease for the body, unless an earlier attempt already did. */
-    Lease acquireForBody(Consumer<Throwable> onLost, Consumer<Lease> onAcquired) throws InterruptedException {
+    Lease acquireForBody(LeaseOwner owner, Consumer<Throwable> onLost) throws InterruptedException {
         Lease current = heldLease;
         if (current != null) {
             current.ensureHeld();
             return current;
         }
-        Lease acquired = acquire(lockSet, onAcquired);
+        Lease acquired = acquire(lockSet, owner);
+        heldLease = acquired;
         acquired.onLost(loss -> onLost.accept(Objects.requireNonNull(Leases.addLoss(acquired, null))));
         return acquired;
     }
 
     /**
-     * Returns the lease if it is still held, or acquires a new one if it was lost or released by the body.
+     * Returns a handle for one rollback, which the caller must close. Waits for other work that has entered a lease while
+     * it was kept, and acquires a new lease if it was lost or released by the body.
      *
+     * @param running the operation that runs the rollback
      * @param maxWait the maximum wait for a new lease; null for the rollback timeout
      */
-    Lease acquireForRollback(@Nullable Duration maxWait, Consumer<Lease> onAcquired) throws InterruptedException {
+    Lease acquireForRollback(OperationTask running, @Nullable Duration maxWait) throws InterruptedException {
         Lease current = heldLease;
         if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
-            return current;
+            return current.byResource().values().stream()
+                            .allMatch(each -> each instanceof FenceableLease known && known.isRetained())
+                    ? acquire(
+                            lockSet.withOptions(lock -> lock.withWaitAtMost(options.rollbackTimeout())),
+                            running.leaseOwner)
+                    : Leases.assign(current.reenter(), running.leaseOwner, Hold.Kind.BOUND);
         }
-        if (current != null) {
-            // Release without the minimum hold time, which would otherwise block the rollback
-            LockSets.closeAndEndMinimumHold(current);
-            heldLease = null;
-        }
+        // Release without the minimum hold time, which would otherwise block the rollback
+        take().forEach(LockSets::closeAndEndMinimumHold);
         Duration limit = maxWait == null ? options.rollbackTimeout() : maxWait;
-        return acquire(lockSet.withOptions(lockOptions -> limitWait(lockOptions, limit)), onAcquired);
+        Lease acquired = acquire(lockSet.withOptions(lock -> limitWait(lock, limit)), running.leaseOwner);
+        heldLease = acquired;
+        Lease forRollback = Leases.assign(acquired.reenter(), running.leaseOwner, Hold.Kind.BOUND);
+        Leases.assign(acquired, running.outermostOperation().leaseOwner, Hold.Kind.KEPT);
+        return forRollback;
     }
 
     private static LockOptions limitWait(LockOptions lock, Duration maxWait) {
@@ -84,14 +96,11 @@ final class CallLease {
         return configured != null && configured.compareTo(maxWait) < 0 ? lock : lock.withWaitAtMost(maxWait);
     }
 
-    private Lease acquire(LockSet locks, Consumer<Lease> onAcquired) throws InterruptedException {
+    private Lease acquire(LockSet locks, LeaseOwner owner) throws InterruptedException {
         if (manager == null) {
             throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lockSet
                     + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
-        Lease acquired = LockSets.acquire(manager, locks);
-        heldLease = acquired;
-        onAcquired.accept(acquired);
-        return acquired;
+        return Leases.assign(LockSets.acquire(manager, locks), owner, Hold.Kind.BOUND);
     }
 }

@@ -1,10 +1,12 @@
 package io.coordination.operation;
 
 import io.coordination.lock.Lease;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
+import io.coordination.lock.internal.PoolGuard;
+import io.coordination.operation.InterceptedCall.Commit;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.OwnCommit.Outcome;
-import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.SanitizingLogger;
@@ -12,11 +14,15 @@ import io.coordination.runtime.internal.FailureLog;
 import io.coordination.runtime.internal.Futures;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Scheduler;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,7 +89,22 @@ final class CallRunner {
     }
 
     void awaitNested(OperationCall<?> call) {
-        stepLock.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
+        Predicate<OperationTask> isRunning = other -> !other.awaitsTransaction && other.report == null;
+        while (true) {
+            OperationTask nested = stepLock.runLocked(
+                    () -> call.nested.stream().filter(isRunning).findFirst().orElse(null));
+            if (nested == null) {
+                return;
+            }
+            BooleanSupplier isOver = () -> !isRunning.test(nested);
+            // It cannot be aborted, so any other wait in a deadlock gives way first
+            try (OperationWait wait = stepLock.beginWait(
+                    new OperationWait.Request(call.id, null, new Blocker.OnOperation(nested), isOver, Long.MAX_VALUE),
+                    null)) {
+                wait.breakDeadlocks();
+                stepLock.awaitUninterruptibly(isOver);
+            }
+        }
     }
 
     /**
@@ -176,8 +197,9 @@ final class CallRunner {
 
         private void onTransactionEnded(boolean committed) {
             Step nextStep = report((now, effects) -> lifecycle.onTransactionEnded(call, committed, now, effects));
-            boolean isBlocked = nextStep instanceof Step.Undo
-                    && !call.surrounding.transactions().hasRoom();
+            boolean isBlocked = nextStep instanceof Step.AwaitNested
+                    || nextStep instanceof Step.Undo
+                            && !call.surrounding.transactions().hasRoom();
             run(isBlocked ? offload(nextStep) : offloadIfCallerReleased(nextStep));
         }
 
@@ -297,11 +319,25 @@ final class CallRunner {
             return report((now, effects) -> lifecycle.onPauseElapsed(call, now, effects));
         }
 
+        private PoolGuard guardPool() {
+            List<LeaseOwner> owners = new ArrayList<>(List.of(LeaseOwner.ofThread()));
+            call.leaseOwner.addWithOuter(owners);
+            return new PoolGuard(
+                    call.id,
+                    (delay, check) -> scheduler.at(stepLock.time.nanos() + delay.toNanos(), check),
+                    () -> stepLock.progressCount,
+                    wait -> wait.description.wanted().stream()
+                            .flatMap(wanted -> wait.findBlockers(wanted).stream())
+                            .anyMatch(blocker -> blocker.isWithinAny(owners)));
+        }
+
         private @Nullable Step runRollback(OperationCall<?> target, RollbackContext context) {
             UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                invocation.runRollback(target, rollback, context, failedRollbacks);
+                try (var _ = guardPool()) {
+                    invocation.runRollback(target, rollback, context, failedRollbacks);
+                }
                 if (invocation.thrown != null) {
                     stepLock.run((now, effects) -> lifecycle.cancelNested(call, now, effects));
                 }
@@ -324,7 +360,7 @@ final class CallRunner {
          * execution slot is released immediately.
          */
         private @Nullable Step report(StepLock.Action<Step> event) {
-            StepEffects effects = new StepEffects(stepLock.targets, false);
+            StepEffects effects = new StepEffects(stepLock, false);
             Step nextStep = stepLock.runStep(
                     (now, stepEffects) -> {
                         Step next = event.run(now, stepEffects);
@@ -358,7 +394,7 @@ final class CallRunner {
                 interceptor.onEnded();
             }
             releaseLeases();
-            StepEffects effects = new StepEffects(stepLock.targets, false);
+            StepEffects effects = new StepEffects(stepLock, false);
             stepLock.runStep(
                     (now, stepEffects) -> {
                         lifecycle.end(call, now, stepEffects);

@@ -1,9 +1,9 @@
 package io.coordination.operation;
 
-import io.coordination.lock.Lease;
 import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.LogText;
+import io.coordination.runtime.Observers;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Alarm;
@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The default {@link AtomicOperationExecutor}, which runs operations on a limited number of execution slots.
  * Supplies threads and time to the {@link OperationLifecycle} of its operations.
  */
-final class DefaultOperationExecutor implements AtomicOperationExecutor, OperationCall.Owner {
+final class DefaultOperationExecutor implements AtomicOperationExecutor, OperationCall.Runner {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
@@ -60,7 +58,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
                         builder.maxLockWaitsWithoutSlot()),
                 new ShutdownState(builder.shutDownTimeout),
                 builder.timeSource,
-                new ObserverQueue(builder.observers),
+                new Observers<>(builder.observers),
                 new Alarm(scheduler, this::onAlarm),
                 callbacks,
                 this::runOnWorker);
@@ -107,12 +105,9 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
         if (outer != null) {
             return nestedRunner.start(operation, outer);
         }
-        OperationCall<T> call = submitter.create(operation, true);
+        OperationCall<T> call = submitter.create(operation, lender.awaitRequiredKey(operation), true);
         OperationHandle<T> handle = submitCall(call);
         if (handle == call) {
-            if (threads.recordWait(call)) {
-                failIfDeadlocked(call);
-            }
             awaitTurn(call);
             runner.runOnCallingThread(call);
         }
@@ -124,23 +119,9 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
         return (OperationHandle<T>) submitter.submit(List.of(call)).get(0);
     }
 
-    /**
-     * Fails the call if it depends on threads that are waiting for this thread's transactions, because it could never
-     * start.
-     */
-    private void failIfDeadlocked(OperationCall<?> call) {
-        Optional<OperationDeadlockException> deadlock = stepLock.runStep(
-                (now, effects) -> Optional.ofNullable(call.isPending() ? lifecycle.scheduler.findDeadlock(call) : null)
-                        .map(OperationDeadlockException::new)
-                        .filter(cause -> lifecycle.cancel(call, cause, now, effects)));
-        if (deadlock.isPresent()) {
-            throw deadlock.get();
-        }
-    }
-
     private void awaitTurn(OperationCall<?> call) throws InterruptedException {
         try {
-            stepLock.awaitTurn(call);
+            lender.awaitTurn(call);
         } catch (InterruptedException interrupted) {
             call.cancel("the calling thread was interrupted");
             // An execution slot may have been granted in the meantime. If so, this releases it without running the
@@ -152,13 +133,13 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
 
     @Override
     public <T extends @Nullable Object> OperationHandle<T> submit(Operation<T> operation) {
-        return submitCall(submitter.create(operation, false));
+        return submitCall(submitter.create(operation, operation.key(), false));
     }
 
     @Override
     public List<OperationHandle<?>> submitAll(List<? extends Operation<?>> operations) {
         List<OperationCall<?>> calls = new ArrayList<>(operations.size());
-        operations.forEach(operation -> calls.add(submitter.create(operation, false)));
+        operations.forEach(operation -> calls.add(submitter.create(operation, operation.key(), false)));
         return calls.isEmpty() ? List.of() : submitter.submit(calls);
     }
 
@@ -169,13 +150,13 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
 
     @Override
     public Optional<OperationHandle<?>> find(String id) {
-        return withLock(() -> Optional.ofNullable((OperationCall<?>) lifecycle.scheduler.registry.find(id)));
+        return stepLock.runLocked(() -> Optional.ofNullable((OperationCall<?>) lifecycle.scheduler.registry.find(id)));
     }
 
     @Override
     public List<OperationStatus> operations() {
-        return withLock(() -> {
-            Moment now = now();
+        return stepLock.runLocked(() -> {
+            Moment now = stepLock.time.now();
             List<OperationTask> tasks = new ArrayList<>(listRunning());
             tasks.addAll(lifecycle.scheduler.registry.listUnstarted());
             return tasks.stream()
@@ -186,7 +167,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
 
     @Override
     public OperationCounts counts() {
-        return withLock(() -> OperationReports.createCounts(lifecycle.scheduler, listRunning()));
+        return stepLock.runLocked(() -> OperationReports.createCounts(lifecycle.scheduler, listRunning()));
     }
 
     /**
@@ -289,7 +270,7 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
 
     /** Called on the timer thread. Returns the time at which the next action is due. */
     private long onAlarm() {
-        StepEffects effects = new StepEffects(stepLock.targets, true);
+        StepEffects effects = new StepEffects(stepLock, true);
         long next = stepLock.runStep(this::tick, effects);
         effects.run();
         return next;
@@ -307,26 +288,6 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
     }
 
     @Override
-    public <R extends @Nullable Object> R withLock(Supplier<R> action) {
-        return stepLock.runLocked(action);
-    }
-
-    @Override
-    public Moment now() {
-        return stepLock.time.now();
-    }
-
-    @Override
-    public OperationLifecycle lifecycle() {
-        return lifecycle;
-    }
-
-    @Override
-    public <R> R runStep(BiFunction<Moment, LifecycleEffects, R> step) {
-        return stepLock.runStep(step::apply);
-    }
-
-    @Override
     public boolean await(OperationCall<?> call, Milestone milestone, long nanos) throws InterruptedException {
         return lender.await(call, milestone, nanos);
     }
@@ -339,17 +300,11 @@ final class DefaultOperationExecutor implements AtomicOperationExecutor, Operati
 
     @Override
     public Runnable attach(OperationCall<?> call) {
-        OperationCall<?> previous = threads.enter(call);
-        return () -> threads.enter(previous);
+        return threads.enter(call);
     }
 
     @Override
     public void awaitNested(OperationCall<?> call) {
         runner.awaitNested(call);
-    }
-
-    @Override
-    public void shareLease(OperationCall<?> call, Lease lease) {
-        threads.shareLease(call, lease);
     }
 }

@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.Internal;
+import io.coordination.lock.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,23 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-public interface InterceptedCall {
-
-    /**
-     * The context of a call that can be intercepted.
-     *
-     * @hidden
-     */
-    interface Source {
-        InterceptedCall interceptedCall();
-    }
+public interface InterceptedCall extends OperationContext {
 
     /** {@return the call with the given context, or null if the context is null or belongs to a custom executor} */
     static @Nullable InterceptedCall of(@Nullable OperationContext context) {
-        return context instanceof Source call ? call.interceptedCall() : null;
+        return context instanceof InterceptedCall call ? call : null;
     }
-
-    OperationContext context();
 
     Operation<?> operation();
 
@@ -36,7 +26,7 @@ public interface InterceptedCall {
      * {@return the assigned or generated id} Unlike {@link OperationContext#id}, this does not cause the executor to
      * retain a generated id.
      */
-    String id();
+    String peekId();
 
     boolean isAsync();
 
@@ -79,4 +69,33 @@ public interface InterceptedCall {
 
     /** {@return the exception for a call whose id is already in use} */
     OperationRejectedException createDuplicateException(String message);
+
+    /**
+     * The state of the transaction that the body has begun. A savepoint counts as one that is never committed.
+     *
+     * @hidden
+     */
+    enum Commit {
+        NOT_BEGUN,
+        RUNNING,
+        COMMITTED,
+        ROLLED_BACK,
+        /** A failure of the body is then neither undone nor retried. */
+        UNKNOWN
+    }
+
+    /**
+     * Decides the race with a timeout or a cancellation. Returns false if one has come first, so that the transaction
+     * must be rolled back. Otherwise, none can end the call until the transaction is rolled back or the body fails.
+     *
+     * @param failure what the method has thrown, or null if it has returned the value
+     */
+    boolean tryBeginCommit(@Nullable Object value, @Nullable Throwable failure);
+
+    Commit commitState();
+
+    void onCommitEnded(Commit state);
+
+    /** Lets the rest of the saga or the transaction enter a lease that is kept until the outermost call has ended. */
+    void shareLease(Lease lease);
 }

@@ -34,8 +34,5 @@ interface LifecycleEffects {
     /** Called when there has been no progress for a while although operations are queued. */
     void onStalled(Duration since, Moment now);
 
-    /** Called, at most once, when an operation that is ready to run has waited a long time for an execution slot. */
-    void onSlotShortage();
-
     void wakeAt(long nanos);
 }

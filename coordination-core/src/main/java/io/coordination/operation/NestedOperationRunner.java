@@ -1,7 +1,9 @@
 package io.coordination.operation;
 
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.operation.OperationRejectedException.Reason;
 import io.coordination.runtime.LogText;
+import io.coordination.time.Alarm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,49 +22,62 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Sl
     @SuppressWarnings("unchecked") // A joined operation has the same id, and therefore the same result type
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation, OperationCall<?> outer)
             throws InterruptedException {
-        OperationCall<T> call = submitter.create(operation, true);
+        OperationCall<T> call = submitter.create(operation, operation.key(), true);
         submitter.resolveStoredDependencies(List.of(call));
-        while (true) {
-            Admission admission = stepLock.runStep((now, effects) -> {
-                requireOuterRunning(call, outer);
-                OperationCall<?> joined = submitter.joinTarget(call);
-                return joined == null
-                        ? stepLock.lifecycle.startNested(call, outer, now, effects)
-                        : new Admission.Joined(joined);
+        Admission admission = admit(call, outer);
+        if (admission instanceof Admission.Blocked) {
+            admission = awaitAdmission(call, outer, admission);
+        }
+        if (admission instanceof Admission.Joined joined) {
+            return (OperationHandle<T>) joined.other();
+        }
+        if (admission instanceof Admission.Refused refused) {
+            throw submitter.reportRejection(call, refused);
+        }
+        runner.runOnCallingThread(call);
+        return call;
+    }
+
+    private Admission admit(OperationCall<?> call, OperationCall<?> outer) {
+        return stepLock.runStep((now, effects) -> {
+            requireOuterRunning(call, outer);
+            OperationCall<?> joined = submitter.joinTarget(call);
+            Admission admission = joined == null
+                    ? stepLock.lifecycle.startNested(call, outer, LeaseOwner.ofThread(), now, effects)
+                    : new Admission.Joined(joined);
+            if (admission instanceof Admission.Blocked(Blocker.OnKey(String key))) {
+                stepLock.queue().update(key, keyQueue -> keyQueue.waiters.add(call));
+            }
+            return admission;
+        });
+    }
+
+    private Admission awaitAdmission(OperationCall<?> call, OperationCall<?> outer, Admission first)
+            throws InterruptedException {
+        LeaseOwner thread = LeaseOwner.ofThread();
+        Admission admission = first;
+        try {
+            while (admission instanceof Admission.Blocked(Blocker blocker)) {
+                log.debug("{} cannot start within {} yet: {}", call, outer, blocker);
+                lender.await(outer.id, outer, blocker, () -> isUnblocked(blocker, call, outer, thread), Alarm.NEVER);
+                admission = admit(call, outer);
+            }
+            return admission;
+        } finally {
+            stepLock.run((now, effects) -> {
+                stepLock.queue().update(call.key, keyQueue -> keyQueue.waiters.remove(call));
+                stepLock.recordProgress();
             });
-            if (admission instanceof Admission.Joined joined) {
-                return (OperationHandle<T>) joined.other();
-            }
-            if (admission instanceof Admission.Refused refused) {
-                throw submitter.reportRejection(call, refused);
-            }
-            if (admission instanceof Admission.Accepted) {
-                try {
-                    runner.runOnCallingThread(call);
-                } finally {
-                    lender.unblock(outer, new Wait.OnOperation(call));
-                }
-                return call;
-            }
-            Wait blocker = ((Admission.Blocked) admission).blocker();
-            log.debug("{} cannot start within {} yet: {}", call, outer, blocker);
-            lender.awaitOnce(outer, blocker, () -> isUnblocked(blocker, call, outer), Long.MAX_VALUE);
         }
     }
 
-    /**
-     * Whether the reason for a wait has disappeared since the last step, in which case no signal would end the wait.
-     */
-    private boolean isUnblocked(Wait blocker, OperationCall<?> call, OperationCall<?> outer) {
-        OperationScheduler scheduler = stepLock.lifecycle.scheduler;
-        if (blocker instanceof Wait.OnKey onKey) {
-            OperationTask holder = scheduler.registry.queue.holder(onKey.key());
-            return holder == null || holder == outer.root;
-        }
-        OperationTask task = ((Wait.OnOperation) blocker).task();
-        return scheduler.findUnmetDependency(call, outer) != task
-                && outer.findConcurrentWithLock(call.operation.lock()) != task
-                && (call.key == null || outer.findConcurrentWithKey(call.key) != task);
+    /** Whether the call need not wait any longer, or can no longer start. */
+    private boolean isUnblocked(Blocker blocker, OperationCall<?> call, OperationCall<?> outer, LeaseOwner thread) {
+        OperationRun run = outer.requireRun();
+        return (run.isBodyRunning() ? outer.isCancelled() : !run.isRollingBack())
+                || (blocker instanceof Blocker.OnOperation(OperationTask other)
+                        ? stepLock.lifecycle.scheduler.findUnmetDependency(call, outer) != other
+                        : stepLock.queue().mayEnter(call, outer, thread));
     }
 
     private static void requireOuterRunning(OperationCall<?> call, OperationCall<?> outer) {

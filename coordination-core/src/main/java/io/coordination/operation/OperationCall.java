@@ -1,6 +1,11 @@
 package io.coordination.operation;
 
 import io.coordination.lock.Lease;
+import io.coordination.lock.internal.FenceableLease;
+import io.coordination.lock.internal.Hold;
+import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.Leases;
+import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.runtime.InterruptibleThread;
@@ -16,8 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.Condition;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +29,10 @@ import org.jspecify.annotations.Nullable;
  * need in addition to the scheduling state in {@link OperationTask}.
  */
 final class OperationCall<T extends @Nullable Object> extends OperationTask
-        implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
+        implements ResultFuture.Source, OperationHandle<T>, InterceptedCall {
 
     /** The executor that runs the operation. */
-    interface Owner {
-
-        <R extends @Nullable Object> R withLock(Supplier<R> action);
-
-        Moment now();
-
-        OperationLifecycle lifecycle();
-
-        <R> R runStep(BiFunction<Moment, LifecycleEffects, R> step);
+    interface Runner {
 
         /**
          * Waits until an operation has reached the given milestone, and lends it the calling thread's execution slot if
@@ -51,12 +47,10 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         Runnable attach(OperationCall<?> call);
 
         void awaitNested(OperationCall<?> call);
-
-        /** See {@link CallingThreadRegistry#shareLease}. */
-        void shareLease(OperationCall<?> call, Lease lease);
     }
 
-    final Owner owner;
+    final Runner runner;
+    final StepLock stepLock;
     final @Nullable CallLease lease;
 
     private final long submittedMicros;
@@ -67,7 +61,10 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     private volatile @Nullable ResultFuture<OperationReport> settled;
 
     /** The leases of nested operations that may still be rolled back. */
-    private List<CallLease> retainedLeases = List.of();
+    private List<CallLease> retainedLeases = new ArrayList<>();
+
+    /** The leases of enclosing calls that the journal keeps until this operation has ended. */
+    final List<Lease> enclosingLeases = new ArrayList<>();
     /** Signaled when the operation is granted an execution slot. Null if no thread is waiting for that. */
     @Nullable
     Condition grantedCondition;
@@ -83,7 +80,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     InterruptibleThread interruptible;
 
     /** The actions to run when the body is cancelled. Guarded by the executor's lock. */
-    private List<Runnable> onCancel = List.of();
+    private List<Runnable> onCancel = new ArrayList<>();
 
     /** The reason why the body must stop. Written under the executor's lock. */
     volatile @Nullable Throwable cancellation;
@@ -94,7 +91,8 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     volatile @Nullable String thread;
 
     OperationCall(
-            Owner owner,
+            Runner runner,
+            StepLock stepLock,
             Operation<T> operation,
             String id,
             @Nullable String key,
@@ -104,7 +102,8 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
             @Nullable CallLease lease,
             Moment now) {
         super(operation, id, key, options, boundToThread, surrounding, now.nanos());
-        this.owner = owner;
+        this.runner = runner;
+        this.stepLock = stepLock;
         this.lease = lease;
         this.submittedMicros = now.micros();
     }
@@ -112,13 +111,12 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public String id() {
         if (!isIdKnown) {
-            owner.withLock(() -> {
+            stepLock.runLocked(() -> {
                 isIdKnown = true;
                 if (report != null && outer == null) {
                     // Other operations may now depend on it
-                    Completion completion =
-                            new Completion(report.outcome(), null, owner.now().nanos());
-                    owner.lifecycle().scheduler.registry.retainOutcome(this, completion);
+                    Completion completion = new Completion(report.outcome(), null, stepLock.time.nanos());
+                    stepLock.lifecycle.scheduler.registry.retainOutcome(this, completion);
                 }
                 return id;
             });
@@ -133,12 +131,12 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public Runnable attach() {
-        return owner.attach(this);
+        return runner.attach(this);
     }
 
     @Override
     public OperationState state() {
-        return owner.withLock(() -> OperationReports.stateOf(this));
+        return stepLock.runLocked(() -> OperationReports.stateOf(this));
     }
 
     OperationStatus status(Moment now) {
@@ -152,7 +150,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public CompletableFuture<OperationReport> settled() {
-        return owner.withLock(() -> {
+        return stepLock.runLocked(() -> {
             ResultFuture<OperationReport> future = settled;
             if (future == null) {
                 future = new ResultFuture<>(this, Milestone.SETTLED);
@@ -188,17 +186,12 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     }
 
     boolean cancel(Throwable cause) {
-        return owner.runStep((now, effects) -> owner.lifecycle().cancel(this, cause, now, effects));
+        return stepLock.runStep((now, effects) -> stepLock.lifecycle.cancel(this, cause, now, effects));
     }
 
     @Override
     public int attempt() {
-        return owner.withLock(() -> requireRun().attempt);
-    }
-
-    @Override
-    public InterceptedCall interceptedCall() {
-        return new CallView(this);
+        return stepLock.runLocked(() -> requireRun().attempt);
     }
 
     @Override
@@ -221,9 +214,8 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public void onCancel(Runnable action) {
         Objects.requireNonNull(action, "action");
-        boolean isAlreadyCancelled = owner.withLock(() -> {
-            onCancel = cancellation == null ? addTo(onCancel, action) : onCancel;
-            return cancellation != null;
+        boolean isAlreadyCancelled = stepLock.runLocked(() -> {
+            return cancellation != null || !onCancel.add(action);
         });
         if (isAlreadyCancelled) {
             action.run();
@@ -236,17 +228,16 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
      */
     List<Runnable> takeCancelActions() {
         List<Runnable> actions = onCancel;
-        onCancel = List.of();
+        onCancel = new ArrayList<>();
         return actions;
     }
 
     @Override
     public Optional<Duration> remaining() {
-        long deadline = owner.withLock(() -> requireRun().bodyDeadline);
+        long deadline = stepLock.runLocked(() -> requireRun().bodyDeadline);
         return deadline == Alarm.NEVER
                 ? Optional.empty()
-                : Optional.of(
-                        Duration.ofNanos(Math.max(0, deadline - owner.now().nanos())));
+                : Optional.of(Duration.ofNanos(Math.max(0, deadline - stepLock.time.nanos())));
     }
 
     @Override
@@ -261,7 +252,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public <R extends @Nullable Object> OperationHandle<R> start(Operation<R> nested) throws InterruptedException {
-        return owner.startNested(nested, this);
+        return runner.startNested(nested, this);
     }
 
     /** Must be called under the executor's lock. */
@@ -271,7 +262,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public boolean await(Milestone milestone, long nanos) throws InterruptedException {
-        return owner.await(this, milestone, nanos);
+        return runner.await(this, milestone, nanos);
     }
 
     /** Completes the result without holding the lock. Returns the future whose dependent stages must run next. */
@@ -327,22 +318,149 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     List<CallLease> takeLeases() {
         boolean mayBeUndone = requireRun().hasSucceeded() && requireRun().hasRollbacks();
         List<CallLease> toRelease = new ArrayList<>();
-        for (CallLease held : lease == null ? retainedLeases : addTo(retainedLeases, lease)) {
+        List<CallLease> passedOn = new ArrayList<>();
+        for (CallLease held :
+                Stream.concat(retainedLeases.stream(), Stream.ofNullable(lease)).toList()) {
             if ((mayBeUndone || held.isInJournal)
                     && saga instanceof OperationCall<?> keeper
                     && !keeper.requireRun().hasFinished()) {
-                keeper.retainedLeases = addTo(keeper.retainedLeases, held);
+                keeper.retainedLeases.add(held);
+                passedOn.add(held);
             } else {
                 toRelease.add(held);
             }
         }
-        retainedLeases = List.of();
+        retainedLeases = passedOn;
         return toRelease;
+    }
+
+    /** Completes {@link #takeLeases} when the step has settled, so that the next one cannot overtake it. */
+    Runnable leaveLeasesToSaga() {
+        Runnable announce = saga == null ? () -> {} : keepLeasesFor(saga.leaseOwner);
+        retainedLeases = new ArrayList<>();
+        return announce;
+    }
+
+    /**
+     * Lets the rest of a transaction or a saga enter the operation's leases. Must be called under the executor's lock.
+     * Returns an action to run after that lock is released.
+     */
+    Runnable keepLeasesFor(LeaseOwner keeper) {
+        List<Lease> kept = new ArrayList<>(enclosingLeases);
+        Stream.concat(Stream.ofNullable(lease), retainedLeases.stream())
+                .map(CallLease::heldLease)
+                .filter(Objects::nonNull)
+                .forEach(kept::add);
+        kept.forEach(each -> Leases.assign(each, keeper, Hold.Kind.KEPT));
+        return () -> kept.forEach(each -> FenceableLease.forEach(each, FenceableLease::announce));
     }
 
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */
     @Nullable
     CallLease nearestLease() {
         return lease == null && outer instanceof OperationCall<?> enclosing ? enclosing.nearestLease() : lease;
+    }
+
+    // ---- for the interceptor
+
+    @Override
+    public Operation<?> operation() {
+        return operation;
+    }
+
+    @Override
+    public OperationOptions options() {
+        return options;
+    }
+
+    @Override
+    public boolean isAsync() {
+        return operation.isAsync();
+    }
+
+    @Override
+    public String peekId() {
+        return id;
+    }
+
+    @Override
+    public @Nullable InterceptedCall outer() {
+        return saga instanceof OperationCall<?> enclosing ? enclosing : null;
+    }
+
+    @Override
+    public @Nullable OperationInterceptor interceptor() {
+        return interceptor;
+    }
+
+    @Override
+    public OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor) {
+        return stepLock.runLocked(() -> {
+            OperationInterceptor effective = Objects.requireNonNullElse(this.interceptor, interceptor);
+            this.interceptor = effective;
+            return effective;
+        });
+    }
+
+    @Override
+    public void markAsRollback() {
+        stepLock.runLocked(() -> isRollback = true);
+    }
+
+    @Override
+    public boolean isRollingBack() {
+        return runningRollback != null;
+    }
+
+    @Override
+    public boolean isInTransaction() {
+        return stepLock.runLocked(() -> unregisterTransaction != null);
+    }
+
+    @Override
+    public boolean hasSucceeded() {
+        return stepLock.runLocked(() -> requireRun().hasSucceeded());
+    }
+
+    @Override
+    public boolean beginCommit() {
+        runner.awaitNested(this);
+        return stepLock.runLocked(() -> {
+            OperationRun run = requireRun();
+            run.commit.isRecorded = run.commit.isSucceeding() || run.beginCommit(new Result(null, null));
+            return run.commit.isRecorded;
+        });
+    }
+
+    @Override
+    public boolean tryBeginCommit(@Nullable Object value, @Nullable Throwable failure) {
+        return stepLock.runLocked(() -> requireRun().beginCommit(new Result(value, failure)));
+    }
+
+    @Override
+    public Commit commitState() {
+        return stepLock.runLocked(() -> requireRun().commit.state);
+    }
+
+    @Override
+    public void onCommitEnded(Commit state) {
+        stepLock.runStep((now, effects) -> {
+            requireRun().commit.end(state);
+            effects.wakeAt(requireRun().wakeAt());
+            return state;
+        });
+    }
+
+    @Override
+    public void shareLease(Lease lease) {
+        FenceableLease.forEach(lease, FenceableLease::markRetained);
+        OperationCall<?> outermost = (OperationCall<?>) outermost();
+        stepLock.runLocked(
+                () -> outermost.enclosingLeases.add(Leases.assign(lease, outermost.leaseOwner, Hold.Kind.KEPT)));
+    }
+
+    @Override
+    public OperationRejectedException createDuplicateException(String message) {
+        return new OperationRejectedException(id, OperationRejectedException.Reason.DUPLICATE, List.of(), message);
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.operation.OperationRegistry.DroppedOperation;
 import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.time.Alarm;
@@ -22,7 +23,6 @@ final class OperationLifecycle {
     final OperationScheduler scheduler;
     final LockWaits lockWaits;
     private final StallDetector stallDetector;
-    private final SlotShortageDetector shortageDetector = new SlotShortageDetector();
     private final Set<OperationTask> runningOperations = new LinkedHashSet<>();
 
     OperationLifecycle(OperationScheduler scheduler, Duration stallThreshold, int maxLockWaitsWithoutSlot) {
@@ -34,7 +34,8 @@ final class OperationLifecycle {
     /**
      * Starts an operation in the execution slot of another one, unless it must first wait for a dependency or a key.
      */
-    Admission startNested(OperationTask task, OperationTask outer, Moment now, LifecycleEffects effects) {
+    Admission startNested(
+            OperationTask task, OperationTask outer, LeaseOwner thread, Moment now, LifecycleEffects effects) {
         OperationTask duplicate = scheduler.registry.find(task.id);
         if (duplicate != null && task.replaces(duplicate)) {
             scheduler.endUnstarted(duplicate, OperationScheduler.createReplacedCompletion(duplicate, now.nanos()));
@@ -45,7 +46,7 @@ final class OperationLifecycle {
         }
         OperationTask unmetDependency = scheduler.findUnmetDependency(task, outer);
         if (unmetDependency != null) {
-            return new Admission.Blocked(new Wait.OnOperation(unmetDependency));
+            return new Admission.Blocked(new Blocker.OnOperation(unmetDependency));
         }
         SkipCause skipCause = scheduler.findNestedSkipCause(task, now.nanos());
         if (skipCause != null) {
@@ -54,18 +55,12 @@ final class OperationLifecycle {
             settle(task, new Completion(OperationOutcome.SKIPPED, skipCause.toException(), now.nanos()), now, effects);
             return new Admission.Accepted();
         }
-        OperationTask lockHolder = outer.findConcurrentWithLock(task.operation.lock());
-        if (lockHolder != null) {
-            return new Admission.Blocked(new Wait.OnOperation(lockHolder));
-        }
-        Wait keyWait = task.key == null ? null : scheduler.tryAcquireKey(task.key, outer);
-        if (keyWait != null) {
-            return new Admission.Blocked(keyWait);
+        if (task.key != null && !scheduler.registry.queue.mayEnter(task, outer, thread)) {
+            return new Admission.Blocked(new Blocker.OnKey(task.key));
         }
         scheduler.beginNested(task, outer);
         OperationRun outerRun = outer.requireRun();
-        outer.nested = OperationTask.addTo(outer.nested, task);
-        outer.waits = OperationTask.addTo(outer.waits, new Wait.OnOperation(task));
+        outer.nested.add(task);
         task.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
         task.saga = task.isForRollback || outer.saga == null && outerRun.hasEnded() ? null : outer;
         begin(task, task.saga == null ? Alarm.NEVER : outerRun.bodyDeadline, now, effects);
@@ -83,9 +78,6 @@ final class OperationLifecycle {
         for (OperationTask next = scheduler.grantNext(); next != null; next = scheduler.grantNext()) {
             begin(next, Alarm.NEVER, now, effects);
             lockWaits.onStarted(next, now.nanos());
-        }
-        if (shortageDetector.shouldReport(scheduler.registry.queue.first(), now.nanos())) {
-            effects.onSlotShortage();
         }
         stallDetector.recordQueueSize(scheduler.registry.queuedCount, now.nanos());
         if (scheduler.registry.unstartedCount() > 0) {
@@ -169,7 +161,7 @@ final class OperationLifecycle {
 
     private Step afterTransition(OperationTask task, Step next, Moment now, LifecycleEffects effects) {
         OperationRun run = task.requireRun();
-        if (run.awaitsTransaction() && !task.awaitsTransaction) {
+        if (run.awaitsTransaction() && run.isInTransaction && !task.awaitsTransaction) {
             notifyCaller(task, now, effects);
             effects.onAwaitingTransaction(task);
             scheduler.awaitTransaction(task, task.toDependents(run.createCompletion(now.nanos())));
@@ -324,7 +316,7 @@ final class OperationLifecycle {
         Completion completion = run.createCompletion(now.nanos());
         settle(task, completion, now, effects);
         if (task.outer != null) {
-            task.outer.nested = OperationTask.removeFrom(task.outer.nested, task);
+            task.outer.nested.remove(task);
         }
         OperationRun saga = task.saga == null ? null : task.saga.requireRun();
         if (saga != null && run.hasSucceeded() && (saga.isBodyRunning() || saga.awaitsTransaction())) {

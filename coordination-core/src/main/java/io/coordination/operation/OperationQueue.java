@@ -1,11 +1,13 @@
 package io.coordination.operation;
 
-import java.util.ArrayDeque;
+import io.coordination.lock.internal.LeaseOwner;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,22 +17,21 @@ import org.jspecify.annotations.Nullable;
 final class OperationQueue {
 
     static final class KeyQueue {
-        final TreeSet<OperationTask> queued;
-        /**
-         * Running operations that also need this key. They take precedence over queued operations, which have no
-         * execution slot yet.
-         */
-        final Deque<OperationTask> waiters = new ArrayDeque<>(0);
 
-        @Nullable
-        OperationTask holder;
+        final TreeSet<OperationTask> queued;
+
+        /** The operations that hold the key. As with the handles of a lease, the last one decides who may enter. */
+        final SequencedSet<OperationTask> holders = new LinkedHashSet<>();
+
+        /** Steps that need this key. They take precedence over queued operations, which have no execution slot yet. */
+        final SequencedSet<OperationTask> waiters = new LinkedHashSet<>();
 
         KeyQueue(Comparator<OperationTask> order) {
             queued = new TreeSet<>(order);
         }
 
-        boolean isUnused() {
-            return holder == null && queued.isEmpty() && waiters.isEmpty();
+        boolean isFree() {
+            return holders.isEmpty() && waiters.isEmpty();
         }
     }
 
@@ -39,9 +40,13 @@ final class OperationQueue {
     final Map<String, KeyQueue> byKey = new HashMap<>();
     private final int[] sizes = new int[Priority.LEVELS];
 
+    /** Stands for each key that is not in use. */
+    private final KeyQueue unused;
+
     OperationQueue(Comparator<OperationTask> order) {
         this.order = order;
         this.ready = new TreeSet<>(order);
+        this.unused = new KeyQueue(order);
     }
 
     @Nullable
@@ -53,113 +58,81 @@ final class OperationQueue {
         sizes[task.priority.level]++;
         if (task.key == null) {
             ready.add(task);
-            return;
         }
-        KeyQueue keyQueue = getOrCreateQueue(task.key);
-        keyQueue.queued.add(task);
-        if (keyQueue.holder == null && keyQueue.queued.first() == task) {
-            OperationTask previousFirst = keyQueue.queued.higher(task);
-            if (previousFirst != null) {
-                ready.remove(previousFirst);
-            }
-            ready.add(task);
-        }
+        update(task.key, keyQueue -> keyQueue.queued.add(task));
     }
 
     void remove(OperationTask task) {
         sizes[task.priority.level]--;
-        if (task.key == null) {
-            ready.remove(task);
-            return;
-        }
-        KeyQueue keyQueue = getOrCreateQueue(task.key);
-        boolean wasFirst = keyQueue.holder == null && keyQueue.queued.first() == task;
-        keyQueue.queued.remove(task);
-        if (wasFirst) {
-            ready.remove(task);
-            markFirstReady(keyQueue);
-        }
-        removeIfUnused(task.key, keyQueue);
-    }
-
-    @Nullable
-    OperationTask holder(String key) {
-        KeyQueue keyQueue = byKey.get(key);
-        return keyQueue == null ? null : keyQueue.holder;
-    }
-
-    void acquire(String key, OperationTask root) {
-        KeyQueue keyQueue = getOrCreateQueue(key);
-        if (!keyQueue.queued.isEmpty()) {
-            ready.remove(keyQueue.queued.first());
-        }
-        keyQueue.holder = root;
-        root.keys = OperationTask.addTo(root.keys, key);
-    }
-
-    /** Releases the key to a running operation that is waiting for it, or otherwise to the first queued operation. */
-    void release(String key, OperationTask root) {
-        KeyQueue keyQueue = byKey.get(key);
-        if (keyQueue == null || keyQueue.holder != root) {
-            return;
-        }
-        root.keys = OperationTask.removeFrom(root.keys, key);
-        OperationTask next = pollNextWaiter(keyQueue);
-        keyQueue.holder = next;
-        if (next != null) {
-            next.keys = OperationTask.addTo(next.keys, key);
-        } else {
-            markFirstReady(keyQueue);
-            removeIfUnused(key, keyQueue);
-        }
-    }
-
-    /**
-     * Removes and returns the next waiter. Skips finished operations, because two threads of the same operation may
-     * have requested the key.
-     */
-    private static @Nullable OperationTask pollNextWaiter(KeyQueue keyQueue) {
-        OperationTask next = keyQueue.waiters.poll();
-        while (next != null && next.state == OperationTask.State.FINISHED) {
-            next = keyQueue.waiters.poll();
-        }
-        return next;
-    }
-
-    /** Registers a running operation to receive the key when it becomes free. */
-    void addWaiter(String key, OperationTask root) {
-        getOrCreateQueue(key).waiters.add(root);
-    }
-
-    /**
-     * Withdraws a running operation's request for the key, and releases the key if it has been granted in the meantime.
-     */
-    void removeWaiter(String key, OperationTask root) {
-        KeyQueue keyQueue = byKey.get(key);
-        if (keyQueue != null && !keyQueue.waiters.remove(root)) {
-            release(key, root);
-        } else if (keyQueue != null) {
-            removeIfUnused(key, keyQueue);
-        }
+        ready.remove(task);
+        update(task.key, keyQueue -> keyQueue.queued.remove(task));
     }
 
     int size(Priority priority) {
         return sizes[priority.level];
     }
 
-    private KeyQueue getOrCreateQueue(String key) {
-        return byKey.computeIfAbsent(key, unused -> new KeyQueue(order));
+    /** Returns the state of a key, which must not be changed. */
+    KeyQueue of(@Nullable String key) {
+        return byKey.getOrDefault(key, unused);
     }
 
-    private void markFirstReady(KeyQueue keyQueue) {
-        if (keyQueue.holder == null && !keyQueue.queued.isEmpty()) {
-            ready.add(keyQueue.queued.first());
+    /**
+     * Returns the operation that keeps a caller from a key, or null if there is none. The caller can enter the key of an
+     * operation that encloses it, or that only waits for a transaction of its thread.
+     */
+    @Nullable
+    OperationTask findBlocker(@Nullable String key, @Nullable OperationTask enclosing, @Nullable LeaseOwner thread) {
+        SequencedSet<OperationTask> holders = of(key).holders;
+        OperationTask last = holders.isEmpty() ? null : holders.getLast();
+        return last == null
+                        || enclosing != null && enclosing.isWithin(last)
+                        || thread != null && last.awaitsTransaction && last.transactionThread == thread
+                ? null
+                : last;
+    }
+
+    /** Whether it is the turn of a step, which the given thread starts, to have its key. */
+    boolean mayEnter(OperationTask step, OperationTask outer, LeaseOwner thread) {
+        KeyQueue keyQueue = of(step.key);
+        return keyQueue.holders.isEmpty()
+                ? keyQueue.isFree() || keyQueue.waiters.getFirst() == step
+                : findBlocker(step.key, outer, thread) == null;
+    }
+
+    /** Lets an operation that starts hold its key. The outermost operation keeps the key of a step until its own end. */
+    void enter(OperationTask task) {
+        String key = task.operation.key();
+        OperationTask outermost = task.outermostOperation();
+        update(key, keyQueue -> {
+            if (outermost.report == null && !keyQueue.holders.contains(outermost) && outermost != task) {
+                outermost.keysOfSteps.add(key);
+                keyQueue.holders.addFirst(outermost);
+            }
+            keyQueue.holders.add(task);
+            keyQueue.waiters.remove(task);
+        });
+    }
+
+    void releaseKeys(OperationTask task) {
+        update(task.operation.key(), keyQueue -> keyQueue.holders.remove(task));
+        task.keysOfSteps.forEach(key -> update(key, keyQueue -> keyQueue.holders.remove(task)));
+    }
+
+    /** Changes the state of a key, if there is one, and keeps the candidates up to date. */
+    void update(@Nullable String key, Consumer<KeyQueue> change) {
+        if (key == null) {
+            return;
         }
-    }
-
-    private void removeIfUnused(String key, KeyQueue keyQueue) {
-        if (keyQueue.isUnused()) {
+        KeyQueue keyQueue = byKey.computeIfAbsent(key, _ -> new KeyQueue(order));
+        if (!keyQueue.queued.isEmpty()) {
+            ready.remove(keyQueue.queued.first());
+        }
+        change.accept(keyQueue);
+        if (keyQueue.isFree() && keyQueue.queued.isEmpty()) {
             byKey.remove(key);
+        } else if (keyQueue.isFree()) {
+            ready.add(keyQueue.queued.first());
         }
     }
 }

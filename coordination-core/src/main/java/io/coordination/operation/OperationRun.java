@@ -1,11 +1,11 @@
 package io.coordination.operation;
 
+import io.coordination.operation.InterceptedCall.Commit;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.OwnCommit.Kind;
 import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.operation.RollbackStack.Compensation;
-import io.coordination.operation.internal.CommittingCall.Commit;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,6 +116,9 @@ final class OperationRun {
     }
 
     Step onNestedExited(long now) {
+        if (phase == Phase.TRANSACTION && !isInTransaction) {
+            return leaveTransaction(now);
+        }
         if (phase != Phase.NESTED) {
             return new Step.Nothing();
         }
@@ -167,7 +170,7 @@ final class OperationRun {
      */
     private Step conclude(Reason cause, long now) {
         reason = cause;
-        boolean holdsKeyOrLease = task.operation.lock() != null || task.key != null || !task.keys.isEmpty();
+        boolean holdsKeyOrLease = task.operation.lock() != null || task.key != null || !task.keysOfSteps.isEmpty();
         if (isInTransaction
                 && (holdsKeyOrLease || hasRollbacks() || task.hasNested(other -> other.awaitsTransaction))) {
             phase = Phase.TRANSACTION;
@@ -189,7 +192,11 @@ final class OperationRun {
 
     Step leaveTransaction(long now) {
         isInTransaction = false;
-        return phase == Phase.TRANSACTION ? conclude(reason, now) : new Step.Nothing();
+        if (phase != Phase.TRANSACTION) {
+            return new Step.Nothing();
+        }
+        // A failed step may still be undone on another thread, under this operation's key and lock
+        return task.hasNested(other -> !other.awaitsTransaction) ? new Step.AwaitNested() : conclude(reason, now);
     }
 
     /**
@@ -373,7 +380,7 @@ final class OperationRun {
     }
 
     private void addCompensation(Compensation compensation) {
-        rollbackStack.compensations = OperationTask.addTo(rollbackStack.compensations, compensation);
+        rollbackStack.compensations.add(compensation);
     }
 
     /** Ends the run without waiting for the body or the rollback, because the executor is closed. */

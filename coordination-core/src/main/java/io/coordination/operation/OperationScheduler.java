@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +107,7 @@ final class OperationScheduler {
         return task.dependencies.isEmpty()
                 && hasSlotFor(task)
                 && (next == null || !hasSlotFor(next))
-                && (task.key == null || queue.holder(task.key) == null);
+                && queue.of(task.key).isFree();
     }
 
     private void register(OperationTask task, long now) {
@@ -174,7 +173,7 @@ final class OperationScheduler {
         if (next == null || !hasSlotFor(next)) {
             return null;
         }
-        begin(next, next);
+        begin(next);
         occupySlot(next);
         return next;
     }
@@ -194,29 +193,26 @@ final class OperationScheduler {
     /** Starts a queued operation in the execution slot of {@code lender}, which is waiting for that operation. */
     void lend(OperationTask task, OperationTask lender) {
         task.lender = lender;
-        begin(task, lender.root);
+        task.leaseOwner.nestIn(lender.leaseOwner);
+        begin(task);
     }
 
-    private void begin(OperationTask task, OperationTask root) {
+    private void begin(OperationTask task) {
         registry.markStarted(task);
         task.state = OperationTask.State.STARTED;
-        task.enter(root);
-        task.prerequisites = List.of();
-        if (task.key != null && queue.holder(task.key) == null) {
-            queue.acquire(task.key, root);
-            task.acquiredKey = true;
-        }
+        queue.enter(task);
+        task.prerequisites.clear();
     }
 
     /**
-     * Starts a nested operation. Its dependencies must have finished, and the operation that owns the execution slot
-     * must hold its key.
+     * Starts a nested operation. Its dependencies must have finished, and it must be its turn to have its key.
      */
     void beginNested(OperationTask task, OperationTask outer) {
         registry.markNestedStarted(task);
         task.state = OperationTask.State.STARTED;
         task.outer = outer;
-        task.enter(outer.root);
+        task.leaseOwner.nestIn(outer.leaseOwner);
+        queue.enter(task);
     }
 
     /** Returns the rejection if the operation must not be nested in {@code outer}, otherwise null. */
@@ -263,35 +259,6 @@ final class OperationScheduler {
                 || outer.isWithin(other) && other.requireRun().commit.isSucceeding();
     }
 
-    /** Acquires a key for a nested operation. Returns null on success, or otherwise the event to wait for first. */
-    @Nullable
-    Wait tryAcquireKey(String key, OperationTask outer) {
-        OperationTask holder = queue.holder(key);
-        if (holder == null) {
-            queue.acquire(key, outer.root);
-            return null;
-        }
-        if (holder != outer.root) {
-            return new Wait.OnKey(key);
-        }
-        OperationTask concurrent = outer.findConcurrentWithKey(key);
-        return concurrent == null ? null : new Wait.OnOperation(concurrent);
-    }
-
-    /** Returns the path of a deadlock that prevents the operation from ever starting, or null if there is none. */
-    @Nullable
-    List<String> findDeadlock(OperationTask unstarted) {
-        Stream<Wait> waits = unstarted.state == OperationTask.State.WAITING
-                ? unstarted.prerequisites.stream().map(Wait.OnOperation::new)
-                : Stream.ofNullable(unstarted.key).map(Wait.OnKey::new);
-        for (Wait wait : waits.toList()) {
-            if (new WaitGraph(queue, unstarted).search(wait) instanceof WaitResolution.Deadlock deadlock) {
-                return deadlock.path();
-            }
-        }
-        return null;
-    }
-
     void endUnstarted(OperationTask task, Completion completion) {
         registry.drop(task, completion);
         dependencyResolver.onFinished(task, completion);
@@ -303,9 +270,6 @@ final class OperationScheduler {
      */
     void awaitTransaction(OperationTask task, Completion completion) {
         task.awaitsTransaction = true;
-        if (task.key == null) {
-            task.leave();
-        }
         if (tryAdopt(task, completion)) {
             return;
         }
@@ -326,8 +290,7 @@ final class OperationScheduler {
             return false;
         }
         if (registry.find(task.id) == task) {
-            task.outermostOperation().adopt(task);
-            task.waits = OperationTask.addTo(null, new Wait.OnOperation(task.outermostOperation()));
+            task.outermostOperation().adopted.add(task);
         }
         return true;
     }
@@ -337,7 +300,7 @@ final class OperationScheduler {
         if (task.state == OperationTask.State.FINISHED) {
             return;
         }
-        task.leave();
+        queue.releaseKeys(task);
         if (tryAdopt(task, completion)) {
             return;
         }
@@ -359,12 +322,7 @@ final class OperationScheduler {
     private void end(OperationTask task, Completion completion) {
         task.state = OperationTask.State.FINISHED;
         registry.unregister(task, completion);
-        if (task.root == task) {
-            releaseSlot(task);
-            releaseKeys(task);
-        } else if (task.acquiredKey && task.key != null) {
-            queue.release(task.key, task.root);
-        }
+        releaseSlot(task);
         dependencyResolver.onFinished(task, completion);
     }
 
@@ -376,8 +334,10 @@ final class OperationScheduler {
         }
     }
 
+    /** Releases the keys of an operation that is still running, and those of its steps. */
     void releaseKeys(OperationTask task) {
-        List.copyOf(task.keys).forEach(key -> queue.release(key, task));
+        queue.releaseKeys(task);
+        task.nested.forEach(this::releaseKeys);
     }
 
     /** Whether some queued operations can never start while the given operations keep their execution slots. */

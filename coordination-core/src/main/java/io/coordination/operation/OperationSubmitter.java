@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * @param idSequence the sequence for generating the ids of operations that have none
  */
 record OperationSubmitter(
-        OperationCall.Owner owner,
+        OperationCall.Runner runner,
         StepLock stepLock,
         CallingThreadRegistry threads,
         OperationOptions defaultOptions,
@@ -41,7 +41,9 @@ record OperationSubmitter(
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    <T extends @Nullable Object> OperationCall<T> create(Operation<T> requested, boolean boundToThread) {
+    /** @param key the key to acquire; null if there is none, or the caller already holds it */
+    <T extends @Nullable Object> OperationCall<T> create(
+            Operation<T> requested, @Nullable String key, boolean boundToThread) {
         LockSet requestedLocks = requested.lock();
         Operation<T> operation = requestedLocks == null || locks == null
                 ? requested
@@ -55,10 +57,11 @@ record OperationSubmitter(
                 operation.body instanceof WorksForOperation || operation.body instanceof RollbackRetry;
         CallerContext caller = isForEarlierCall ? CallerContext.NONE : workContext.saveCaller();
         OperationCall<T> call = new OperationCall<>(
-                owner,
+                runner,
+                stepLock,
                 operation,
                 id,
-                boundToThread ? threads.awaitRequiredKey(operation.key()) : operation.key(),
+                key,
                 options,
                 boundToThread,
                 captureContext(id, operation),
@@ -165,8 +168,8 @@ record OperationSubmitter(
                 rejection.path(),
                 "The operation " + call + " was rejected: " + describe(rejection));
         log.debug("{} was rejected: {}", call, exception.getMessage());
-        stepLock.observers.add(observer -> observer.rejected(call.name(), exception));
-        stepLock.observers.dispatch();
+        stepLock.addEvent(observer -> observer.rejected(call.name(), exception));
+        stepLock.events.run();
         return exception;
     }
 

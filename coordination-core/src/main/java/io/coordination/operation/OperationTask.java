@@ -1,14 +1,12 @@
 package io.coordination.operation;
 
 import io.coordination.ContextPropagator;
-import io.coordination.lock.LockSet;
-import io.coordination.lock.LockSets;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.runtime.LogText;
 import io.coordination.time.Alarm;
 import io.coordination.work.internal.CallerContext;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +34,7 @@ class OperationTask {
     final Operation<?> operation;
     final OperationOptions options;
     final String id;
-    /** The key to acquire; null if none is needed or the caller's thread already holds it. */
+    /** The key to wait for; null if there is none, or the caller's transaction already holds it. */
     final @Nullable String key;
     /** Whether the operation must run on the thread that submitted it. */
     final boolean boundToThread;
@@ -70,9 +68,9 @@ class OperationTask {
     volatile boolean needsNoRollback;
 
     /** The operations that must finish first, including those that already have. */
-    List<OperationTask> prerequisites = List.of();
+    final List<OperationTask> prerequisites = new ArrayList<>();
     /** Operations that wait for this one. */
-    List<DependencyEdge> dependents = List.of();
+    List<DependencyEdge> dependents = new ArrayList<>();
 
     int finishedDependentCount;
 
@@ -86,11 +84,6 @@ class OperationTask {
     @Nullable
     OperationReport report;
 
-    /**
-     * The operation whose execution slot this operation uses: this operation itself, unless it is nested or runs in a
-     * borrowed slot.
-     */
-    OperationTask root = this;
     /** The enclosing operation; null if this operation has its own execution slot or a borrowed one. */
     @Nullable
     OperationTask outer;
@@ -101,35 +94,30 @@ class OperationTask {
     @Nullable
     OperationTask lender;
 
-    List<OperationTask> nested = List.of();
+    final List<OperationTask> nested = new ArrayList<>();
     /** Whether a rollback of the outer operation started this operation. */
     boolean isForRollback;
 
     /** Whether the body rolls back an operation of another process. */
     boolean isRollback;
-    /** The waits that block the operation's thread. */
-    List<Wait> waits = List.of();
+    /** The operation in the record of holders and waiters. */
+    final LeaseOwner leaseOwner = new LeaseOwner();
 
     /** The thread whose transaction the operation participates in; null if there is none. */
     @Nullable
-    TransactionalCaller caller;
+    LeaseOwner transactionThread;
     /** Whether the body has exited while that transaction is still open. */
     boolean awaitsTransaction;
-
-    /** Whether the {@link #root} operation acquired the key on behalf of this operation. */
-    boolean acquiredKey;
 
     boolean hasSlot;
     boolean hasCriticalSlot;
 
     /** Whether {@link LockWaits} must be told when the operation has acquired its lock. */
     volatile boolean mayLoseSlot;
-    /** The keys that this operation holds, if it is a root operation. */
-    List<String> keys = List.of();
-    /** The other operations that run in this root operation's execution slot, and have a key or a lock. */
-    private List<OperationTask> keyedOperations = List.of();
+    /** The keys that this operation keeps, if it is an outermost one. */
+    final List<@Nullable String> keysOfSteps = new ArrayList<>();
     /** Successful nested operations with an id that other operations may depend on. */
-    Set<OperationTask> adopted = Collections.emptySet();
+    final Set<OperationTask> adopted = new LinkedHashSet<>();
 
     OperationTask(
             Operation<?> operation,
@@ -191,23 +179,18 @@ class OperationTask {
     }
 
     boolean hasNested(Predicate<OperationTask> condition) {
-        for (int i = 0; i < nested.size(); i++) {
-            if (condition.test(nested.get(i))) {
-                return true;
-            }
-        }
-        return false;
+        return nested.stream().anyMatch(condition);
     }
 
     void waitFor(OperationTask other, boolean needsSuccess) {
-        prerequisites = addTo(prerequisites, other);
-        other.dependents = addTo(other.dependents, new DependencyEdge(this, needsSuccess));
+        prerequisites.add(other);
+        other.dependents.add(new DependencyEdge(this, needsSuccess));
         unmetDependencies++;
     }
 
     List<DependencyEdge> takeDependents() {
         List<DependencyEdge> taken = dependents;
-        dependents = List.of();
+        dependents = new ArrayList<>();
         return taken;
     }
 
@@ -223,56 +206,7 @@ class OperationTask {
                 other.finishedDependentCount = 0;
             }
         }
-        prerequisites = List.of();
-    }
-
-    /** Starts running in the execution slot of the given operation, which may be this operation itself. */
-    void enter(OperationTask other) {
-        root = other;
-        if ((key != null || operation.lock() != null) && other != this) {
-            other.keyedOperations = addTo(other.keyedOperations, this);
-        }
-    }
-
-    void leave() {
-        root.keyedOperations = removeFrom(root.keyedOperations, this);
-    }
-
-    /**
-     * Returns an operation that runs with the given key in the same execution slot and is not waiting for this
-     * operation, or null if there is none. The root operation holds the key for all operations in its slot, but two
-     * operations with the same key never run concurrently.
-     */
-    @Nullable
-    OperationTask findConcurrentWithKey(String requestedKey) {
-        for (OperationTask other : root.keyedOperations) {
-            if (requestedKey.equals(other.key) && !isWithin(other)) {
-                return other;
-            }
-        }
-        return null;
-    }
-
-    /** Returns a running step that has one of these locks. Its saga may keep that lock, so a wait for the lock would not end. */
-    @Nullable
-    OperationTask findConcurrentWithLock(@Nullable LockSet locks) {
-        if (locks == null) {
-            return null;
-        }
-        for (OperationTask other : root.keyedOperations) {
-            if (!other.awaitsTransaction && !isWithin(other) && LockSets.waitsFor(locks, other.operation.lock())) {
-                return other;
-            }
-        }
-        return null;
-    }
-
-    /**
-     * Whether this operation only waits for a transaction on the thread of the blocked operation. Operations that run
-     * on that thread share its key.
-     */
-    boolean isAwaitingTransactionOf(OperationTask blocked) {
-        return awaitsTransaction && caller != null && caller.awaitedOperation == blocked;
+        prerequisites.clear();
     }
 
     /**
@@ -282,11 +216,6 @@ class OperationTask {
     boolean isWithin(OperationTask other) {
         OperationTask enclosing = outer != null ? outer : lender;
         return this == other || enclosing != null && enclosing.isWithin(other);
-    }
-
-    void adopt(OperationTask nestedOperation) {
-        adopted = adopted.isEmpty() ? new LinkedHashSet<>() : adopted;
-        adopted.add(nestedOperation);
     }
 
     List<OperationTask> withAdopted() {
@@ -300,20 +229,6 @@ class OperationTask {
         return completion.isSuccess() && hasFailed()
                 ? new Completion(OperationOutcome.FAILED, null, completion.endedAt())
                 : completion;
-    }
-
-    /** Adds an element and returns the list. The list is allocated lazily, because most operations never need one. */
-    static <E> List<E> addTo(@Nullable List<E> list, E added) {
-        List<E> result = list == null || list.isEmpty() ? new ArrayList<>(2) : list;
-        result.add(added);
-        return result;
-    }
-
-    static <E> List<E> removeFrom(List<E> list, E removed) {
-        if (!list.isEmpty()) {
-            list.remove(removed);
-        }
-        return list;
     }
 
     @Override

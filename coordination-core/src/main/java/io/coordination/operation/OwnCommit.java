@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
+import io.coordination.operation.InterceptedCall.Commit;
 import io.coordination.operation.OperationInterceptor.Result;
-import io.coordination.operation.internal.CommittingCall.Commit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,7 @@ import io.coordination.lock.LockSet;
 import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.time.Alarm;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +28,9 @@ final class RollbackStack {
             OperationTask task, BodyOutcome body, @Nullable Object result) {}
 
     /** The operations to roll back, in order of completion. */
-    List<Compensation> compensations = List.of();
+    final List<Compensation> compensations = new ArrayList<>();
 
-    List<RollbackReport> reports = List.of();
+    final List<RollbackReport> reports = new ArrayList<>();
 
     private @Nullable Compensation current;
     private Step.@Nullable Undo lastAttempt;
@@ -94,13 +95,12 @@ final class RollbackStack {
         if (task().operation.hasRollback()) {
             // For an intercepted operation, the journal retries the rollback and decides whether that is allowed
             boolean mayRetry = thrown != null && !isDurable();
-            reports = OperationTask.addTo(
-                    reports, createReport(runCount, isStopped, thrown, mayRetry ? createRetryOperation() : null, now));
+            reports.add(createReport(runCount, isStopped, thrown, mayRetry ? createRetryOperation() : null, now));
         }
     }
 
     void forceEnd(Throwable failure, long now) {
-        reports = OperationTask.addTo(reports, createReport(runCount, true, failure, null, now));
+        reports.add(createReport(runCount, true, failure, null, now));
     }
 
     RollbackReport interimReport(long now) {

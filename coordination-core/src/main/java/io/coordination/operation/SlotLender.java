@@ -1,48 +1,144 @@
 package io.coordination.operation;
 
+import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.operation.OperationWait.Request;
 import io.coordination.operation.ResultFuture.Milestone;
+import io.coordination.operation.internal.OperationTransactions;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.time.Alarm;
+import io.coordination.time.Moment;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a running operation wait for another operation. The waiting thread lends its execution slot only to the
- * operation that it waits for, or to an operation that must run before that one. It blocks if those are already
- * running, and fails if it would wait for itself.
+ * Lets a thread wait for an operation or a key. It lends its execution slot only to the operation that it waits for, or
+ * to an operation that must run before that one. It blocks if those are already running, and fails if its wait is the
+ * victim of a deadlock.
  */
 record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner runner) {
 
+    /** Later than that of any wait for a lock, which is therefore the first to give way. */
+    private static final long NO_DEADLINE = Long.MAX_VALUE - 1;
+
     /**
-     * See {@link OperationCall.Owner#await}. An operation that has borrowed the execution slot is not stopped when the
+     * See {@link OperationCall.Runner#await}. An operation that has borrowed the execution slot is not stopped when the
      * wait times out.
      */
     boolean await(OperationCall<?> target, Milestone milestone, long nanos) throws InterruptedException {
-        OperationCall<?> lender = threads.findLender(target, milestone);
-        if (lender == null) {
-            return true;
+        OperationCall<?> lender = threads.findLender(target);
+        // A thread that has no slot to lend, and gives up by itself, is left alone
+        boolean isRecorded = lender != null || nanos == Alarm.NEVER && threads.mayBeAwaited();
+        return !isRecorded
+                || await(
+                        lender == null ? target.id : lender.id,
+                        lender,
+                        new Blocker.OnOperation(target),
+                        () -> target.hasReached(milestone),
+                        nanos);
+    }
+
+    /** Waits until a call on its own thread starts, or ends without having started. */
+    void awaitTurn(OperationCall<?> call) throws InterruptedException {
+        boolean isPending = stepLock.runLocked(call::isPending);
+        BooleanSupplier poolCheck = isPending ? findPoolCheck(call) : null;
+        if (!isPending || poolCheck == null && !threads.mayBeAwaited()) {
+            stepLock.awaitTurn(call);
+            return;
         }
-        long deadline = stepLock.time.nanos() + nanos;
-        while (!stepLock.runLocked(() -> target.hasReached(milestone))) {
-            long remaining = deadline - stepLock.time.nanos();
-            if (remaining <= 0) {
-                return false;
+        try (OperationWait wait = stepLock.beginWait(
+                new Request(call.id, null, new Blocker.OnOperation(call), () -> !call.isPending(), NO_DEADLINE),
+                poolCheck)) {
+            Object unused = wait.aborted.thenAccept(deadlock -> stepLock.runStep(
+                    (now, effects) -> call.isPending() && stepLock.lifecycle.cancel(call, deadlock, now, effects)));
+            wait.breakDeadlocks();
+            stepLock.awaitTurn(call);
+            if (wait.aborted.isDone() && call.run == null) {
+                throw wait.aborted.join();
             }
-            awaitOnce(lender, new Wait.OnOperation(target), () -> target.hasReached(milestone), remaining);
         }
-        return true;
     }
 
     /**
-     * Lends the execution slot once or waits for one progress signal, unless {@code condition} is true. The condition
-     * is evaluated under the executor's lock.
+     * Returns the key for which an operation on the calling thread must queue, or null if it has none or the thread's
+     * transaction holds it. Operations with one key never overlap, so this waits for an asynchronous one that still runs.
      */
-    void awaitOnce(OperationCall<?> lender, Wait wait, BooleanSupplier condition, long nanos)
+    @Nullable
+    String awaitRequiredKey(Operation<?> operation) throws InterruptedException {
+        String key = operation.key();
+        LeaseOwner thread = LeaseOwner.ofThread();
+        if (key == null || !thread.mayHoldLease()) {
+            return key;
+        }
+        OperationQueue queue = stepLock.queue();
+        BooleanSupplier isHeld =
+                () -> queue.of(key).holders.stream().anyMatch(holder -> holder.transactionThread == thread);
+        await(
+                operation.name(),
+                null,
+                new Blocker.OnKey(key),
+                () -> !isHeld.getAsBoolean() || queue.findBlocker(key, null, thread) == null,
+                Alarm.NEVER);
+        return stepLock.runLocked(isHeld::getAsBoolean) ? null : key;
+    }
+
+    /**
+     * Waits for a condition that is evaluated under the executor's lock. Returns false on timeout.
+     *
+     * @param id names the waiter in messages
+     */
+    boolean await(String id, @Nullable OperationCall<?> lender, Blocker blocker, BooleanSupplier isOver, long nanos)
             throws InterruptedException {
-        StepEffects effects = new StepEffects(stepLock.targets, false);
-        OperationCall<?> borrower = lendOrWait(lender, wait, condition, nanos, effects);
-        if (borrower == null) {
-            return;
+        if (stepLock.runLocked(isOver::getAsBoolean)) {
+            return true;
+        }
+        Moment start = stepLock.time.now();
+        long deadline = nanos == Alarm.NEVER ? NO_DEADLINE : start.micros() + nanos / 1_000;
+        try (OperationWait wait =
+                stepLock.beginWait(new Request(id, lender, blocker, isOver, deadline), findPoolCheck(lender))) {
+            Object unused = wait.aborted.thenRun(() -> stepLock.run((now, effects) -> stepLock.recordProgress()));
+            boolean isSearchDue = true;
+            while (true) {
+                long progress = stepLock.progressCount;
+                long remaining = nanos - (stepLock.time.nanos() - start.nanos());
+                boolean hasEnded = stepLock.runLocked(isOver::getAsBoolean);
+                if (hasEnded || remaining <= 0) {
+                    return hasEnded;
+                }
+                if (wait.aborted.isDone()) {
+                    throw wait.aborted.join();
+                }
+                if (lender == null || !tryLend(wait, lender)) {
+                    if (isSearchDue) {
+                        wait.breakDeadlocks();
+                    }
+                    // What an operation needs changes as others start and end, whereas a key only gets a new holder
+                    isSearchDue = blocker instanceof Blocker.OnOperation;
+                    stepLock.awaitProgressSince(progress, remaining);
+                }
+            }
+        }
+    }
+
+    private static @Nullable BooleanSupplier findPoolCheck(@Nullable OperationCall<?> call) {
+        return call != null && call.surrounding.transactions() instanceof OperationTransactions pooled
+                ? pooled.findPoolCheck()
+                : null;
+    }
+
+    /** Lends the execution slot until it is returned. Returns false if no operation needs it. */
+    private boolean tryLend(OperationWait wait, OperationCall<?> lender) throws InterruptedException {
+        StepEffects effects = new StepEffects(stepLock, false);
+        OperationCall<?> borrower;
+        stepLock.lock.lockInterruptibly();
+        try {
+            borrower = (OperationCall<?>) wait.findBorrower();
+            if (borrower == null) {
+                return false;
+            }
+            stepLock.lifecycle.lendSlot(borrower, lender, stepLock.time.now(), effects);
+        } finally {
+            stepLock.lock.unlock();
         }
         effects.run();
         // An interrupt aimed at the lender must not reach the borrowing operation. Only the body's own thread needs
@@ -64,61 +160,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
             if (defersInterrupts) {
                 bodyThread.unshield();
             }
-            unblock(lender, wait);
         }
-    }
-
-    void unblock(OperationCall<?> lender, Wait wait) {
-        stepLock.runLocked(() -> lender.waits = OperationTask.removeFrom(lender.waits, wait));
-    }
-
-    /** Returns the operation that borrowed the execution slot, or null if the thread waited instead. */
-    private @Nullable OperationCall<?> lendOrWait(
-            OperationCall<?> lender, Wait wait, BooleanSupplier condition, long nanos, StepEffects effects)
-            throws InterruptedException {
-        stepLock.lock.lockInterruptibly();
-        try {
-            if (condition.getAsBoolean()) {
-                return null;
-            }
-            threads.recordWait(lender);
-            WaitResolution resolution = new WaitGraph(stepLock.queue(), lender).search(wait);
-            if (resolution instanceof WaitResolution.Deadlock deadlock) {
-                throw new OperationDeadlockException(deadlock.path());
-            }
-            lender.waits = OperationTask.addTo(lender.waits, wait);
-            if (resolution instanceof WaitResolution.Lend lend && wait instanceof Wait.OnOperation) {
-                stepLock.lifecycle.lendSlot(lend.task(), lender, stepLock.time.now(), effects);
-                return (OperationCall<?>) lend.task();
-            }
-            try {
-                waitForProgress(lender, wait, nanos);
-            } finally {
-                lender.waits = OperationTask.removeFrom(lender.waits, wait);
-            }
-            return null;
-        } finally {
-            stepLock.lock.unlock();
-        }
-    }
-
-    private void waitForProgress(OperationCall<?> lender, Wait wait, long nanos) throws InterruptedException {
-        if (!(wait instanceof Wait.OnKey keyWait)) {
-            stepLock.awaitProgress(nanos);
-            return;
-        }
-        OperationQueue queue = stepLock.queue();
-        queue.addWaiter(keyWait.key(), lender.root);
-        boolean granted = false;
-        try {
-            while (!granted && lender.report == null) {
-                stepLock.awaitProgress(nanos);
-                granted = queue.holder(keyWait.key()) == lender.root;
-            }
-        } finally {
-            if (!granted) {
-                queue.removeWaiter(keyWait.key(), lender.root);
-            }
-        }
+        return true;
     }
 }

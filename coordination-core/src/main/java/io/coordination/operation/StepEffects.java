@@ -1,15 +1,12 @@
 package io.coordination.operation;
 
-import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
-import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,57 +19,41 @@ final class StepEffects implements LifecycleEffects {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    /**
-     * The parts of the executor on which effects act.
-     *
-     * @param workerDispatcher runs a started operation on a worker thread
-     * @param signalProgress wakes the threads that are waiting on the lock
-     */
-    record Targets(
-            OperationLifecycle lifecycle,
-            ObserverQueue observers,
-            Alarm alarm,
-            Executor callbacks,
-            Consumer<OperationCall<?>> workerDispatcher,
-            Runnable signalProgress) {}
-
-    private final Targets targets;
+    private final StepLock stepLock;
     private final boolean isOnTimer;
 
-    private @Nullable List<Runnable> effects;
-    private @Nullable List<Runnable> callbacks;
+    private final List<Runnable> effects = new ArrayList<>();
+    private final List<Runnable> callbacks = new ArrayList<>();
     /** The operations to be run by workers. */
-    private @Nullable List<OperationCall<?>> callsToStart;
+    private final List<OperationCall<?>> callsToStart = new ArrayList<>();
 
     /**
      * Creates an empty set of effects.
      *
      * @param isOnTimer whether the step runs on the timer thread
      */
-    StepEffects(Targets targets, boolean isOnTimer) {
-        this.targets = targets;
+    StepEffects(StepLock stepLock, boolean isOnTimer) {
+        this.stepLock = stepLock;
         this.isOnTimer = isOnTimer;
     }
 
     @Override
     public void onStarted(OperationTask task, Moment now) {
         Duration waited = OperationReports.waitTimeOf(task, now);
-        targets.observers.add(observer -> observer.started(task.id, task.operation.name(), task.priority, waited));
+        stepLock.addEvent(observer -> observer.started(task.id, task.operation.name(), task.priority, waited));
         log.debug("{} is starting after waiting {}", task, waited);
         OperationCall<?> call = (OperationCall<?>) task;
         call.signalGranted();
         if (task.hasSlot && !task.boundToThread) {
-            callsToStart = OperationTask.addTo(callsToStart, call);
+            callsToStart.add(call);
         }
     }
 
     @Override
     public void notifyCaller(OperationTask task, Completion completion, @Nullable Object result) {
-        effects = OperationTask.addTo(
-                effects,
-                () -> completeStages(
-                        ((OperationCall<?>) task).completeResult(completion.outcome(), result, completion.failure())));
-        targets.signalProgress.run();
+        effects.add(() -> completeStages(
+                ((OperationCall<?>) task).completeResult(completion.outcome(), result, completion.failure())));
+        stepLock.recordProgress();
     }
 
     /**
@@ -84,7 +65,7 @@ final class StepEffects implements LifecycleEffects {
             return;
         }
         if (isOnTimer || future.hasStages()) {
-            callbacks = OperationTask.addTo(callbacks, future::propagateResult);
+            callbacks.add(future::propagateResult);
         } else {
             future.propagateResult();
         }
@@ -98,7 +79,7 @@ final class StepEffects implements LifecycleEffects {
             interrupt(call.runningBody);
         }
         for (Runnable action : call.takeCancelActions()) {
-            callbacks = OperationTask.addTo(callbacks, () -> runCancelAction(task, action));
+            callbacks.add(() -> runCancelAction(task, action));
         }
     }
 
@@ -117,7 +98,7 @@ final class StepEffects implements LifecycleEffects {
 
     private void interrupt(@Nullable RunningBody runningBody) {
         if (runningBody != null) {
-            effects = OperationTask.addTo(effects, runningBody::interrupt);
+            effects.add(runningBody::interrupt);
         }
     }
 
@@ -142,20 +123,20 @@ final class StepEffects implements LifecycleEffects {
                 task.options.onAbandoned(),
                 rollback == null ? "interrupts, or OperationContext.onCancel" : "interrupts",
                 stack);
-        targets.observers.add(observer -> observer.abandoned(status));
+        stepLock.addEvent(observer -> observer.abandoned(status));
         if (rollback != null) {
-            targets.observers.add(observer -> observer.rollbackAbandoned(rollback));
+            stepLock.addEvent(observer -> observer.rollbackAbandoned(rollback));
         }
-        targets.signalProgress.run();
+        stepLock.recordProgress();
     }
 
     @Override
     public void onAwaitingTransaction(OperationTask task) {
         log.debug("{} is waiting for the transaction of its caller", task);
-        if (task.caller != null) {
-            task.caller.markAwaitingTransaction(task);
+        if (task.transactionThread != null) {
+            effects.add(((OperationCall<?>) task).keepLeasesFor(task.transactionThread));
         }
-        targets.signalProgress.run();
+        stepLock.recordProgress();
     }
 
     @Override
@@ -163,20 +144,21 @@ final class StepEffects implements LifecycleEffects {
         log.debug(
                 task.run == null ? "{} ended as {} before it started" : "{} has finished: {}", task, report.outcome());
         OperationCall<?> call = (OperationCall<?>) task;
+        if (call.hasLeases() && task.run != null && task.run.body != BodyOutcome.STILL_RUNNING) {
+            effects.add(call.leaveLeasesToSaga());
+        }
         Object result = task.run == null ? null : task.run.result;
         // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
         // the report
-        effects = OperationTask.addTo(effects, () -> {
+        effects.add(() -> {
             completeStages(call.completeResult(report.outcome(), result, report.failure()));
             completeStages(call.complete(report));
         });
-        report.rollbacks().forEach(rollback -> targets.observers.add(observer -> observer.rolledBack(rollback)));
-        targets.observers.add(observer -> observer.settled(report));
-        if (call.surrounding != Surrounding.NONE) {
-            targets.observers.addTask(() -> notifyContextOfCompletion(call, report));
-        }
+        report.rollbacks().forEach(rollback -> stepLock.addEvent(observer -> observer.rolledBack(rollback)));
+        stepLock.addEvent(observer -> observer.settled(report));
+        stepLock.events.add(() -> notifyContextOfCompletion(call, report));
         call.signalGranted();
-        targets.signalProgress.run();
+        stepLock.recordProgress();
     }
 
     private static void notifyContextOfCompletion(OperationCall<?> call, OperationReport report) {
@@ -189,40 +171,25 @@ final class StepEffects implements LifecycleEffects {
 
     @Override
     public void onStalled(Duration since, Moment now) {
-        List<OperationStatus> running = targets.lifecycle.runningOperations().stream()
+        List<OperationStatus> running = stepLock.lifecycle.runningOperations().stream()
                 .map(task -> ((OperationCall<?>) task).status(now))
                 .toList();
         log.warn(
                 "No progress in {} for {} although {} operations are queued. Running: {}",
-                targets.lifecycle.scheduler.registry.rules.executorName(),
+                stepLock.lifecycle.scheduler.registry.rules.executorName(),
                 LogText.of(since),
-                targets.lifecycle.scheduler.registry.queuedCount,
+                stepLock.lifecycle.scheduler.registry.queuedCount,
                 running);
-        targets.observers.add(observer -> observer.stalled(since, running));
-    }
-
-    @Override
-    public void onSlotShortage() {
-        SchedulingRules rules = targets.lifecycle.scheduler.registry.rules;
-        log.warn(
-                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at"
-                        + " a time, even if their keys differ. If operations may run concurrently, raise"
-                        + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a"
-                        + " custom executor. If there are several slots, one is reserved for critical"
-                        + " operations. A body lends its slot while it waits for the handle of an operation, but not"
-                        + " for a future that is derived from it. This warning is logged only once.",
-                SlotShortageDetector.THRESHOLD.toSeconds(),
-                rules.executorName(),
-                rules.nonCriticalSlots());
+        stepLock.addEvent(observer -> observer.stalled(since, running));
     }
 
     @Override
     public void wakeAt(long nanos) {
-        targets.alarm.ringNoLaterThan(nanos);
+        stepLock.alarm.ringNoLaterThan(nanos);
     }
 
     void completeShutdown(CompletableFuture<@Nullable Void> shutdownFuture) {
-        callbacks = OperationTask.addTo(callbacks, () -> shutdownFuture.complete(null));
+        callbacks.add(() -> shutdownFuture.complete(null));
     }
 
     /**
@@ -230,16 +197,10 @@ final class StepEffects implements LifecycleEffects {
      * of their results.
      */
     void run() {
-        if (effects != null) {
-            effects.forEach(Runnable::run);
-        }
-        if (callbacks != null) {
-            callbacks.forEach(targets.callbacks::execute);
-        }
-        if (callsToStart != null) {
-            callsToStart.forEach(targets.workerDispatcher);
-        }
-        targets.observers.dispatch();
+        effects.forEach(Runnable::run);
+        callbacks.forEach(stepLock.callbacks::execute);
+        callsToStart.forEach(stepLock.workers);
+        stepLock.events.run();
     }
 
     /**
@@ -248,7 +209,7 @@ final class StepEffects implements LifecycleEffects {
      */
     @Nullable
     OperationCall<?> runAndTakeStartedCall() {
-        OperationCall<?> taken = callsToStart == null ? null : callsToStart.remove(0);
+        OperationCall<?> taken = callsToStart.isEmpty() ? null : callsToStart.removeFirst();
         run();
         return taken;
     }

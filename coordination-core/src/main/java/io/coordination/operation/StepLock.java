@@ -1,10 +1,14 @@
 package io.coordination.operation;
 
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.runtime.BriefSpin;
+import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.Observers;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,8 +33,15 @@ final class StepLock {
     final ShutdownState shutdown;
     final TimeSource time;
     final Alarm alarm;
-    final ObserverQueue observers;
-    final StepEffects.Targets targets;
+    final Executor callbacks;
+
+    /** Runs a started operation on a worker thread. */
+    final Consumer<OperationCall<?>> workers;
+
+    /** Added to under the lock, which preserves their order, and run without it. */
+    final EffectQueue events = new EffectQueue();
+
+    private final Observers<OperationObserver> observers;
 
     final ReentrantLock lock = new ReentrantLock();
     /**
@@ -39,13 +50,14 @@ final class StepLock {
      */
     private final Condition progress = lock.newCondition();
 
-    private int waiterCount;
+    /** Counts the progress signals. Written under the lock. */
+    volatile long progressCount;
 
     StepLock(
             OperationLifecycle lifecycle,
             ShutdownState shutdown,
             TimeSource time,
-            ObserverQueue observers,
+            Observers<OperationObserver> observers,
             Alarm alarm,
             Executor callbacks,
             Consumer<OperationCall<?>> workers) {
@@ -54,7 +66,14 @@ final class StepLock {
         this.time = time;
         this.observers = observers;
         this.alarm = alarm;
-        this.targets = new StepEffects.Targets(lifecycle, observers, alarm, callbacks, workers, this::recordProgress);
+        this.callbacks = callbacks;
+        this.workers = workers;
+    }
+
+    void addEvent(Consumer<OperationObserver> event) {
+        if (!observers.isEmpty()) {
+            events.add(() -> observers.tell(event));
+        }
     }
 
     /** Use it only under this lock. */
@@ -63,7 +82,7 @@ final class StepLock {
     }
 
     <R extends @Nullable Object> R runStep(Action<R> action) {
-        StepEffects effects = new StepEffects(targets, false);
+        StepEffects effects = new StepEffects(this, false);
         R result = runStep(action, effects);
         effects.run();
         return result;
@@ -106,10 +125,34 @@ final class StepLock {
         }
     }
 
-    void recordProgress() {
-        if (waiterCount > 0) {
-            progress.signalAll();
+    /** Begins a wait of the calling thread. */
+    OperationWait beginWait(OperationWait.Request request, @Nullable BooleanSupplier poolCheck) {
+        List<LeaseOwner> owners = LeaseOwner.enteredByThread();
+        owners.addFirst(LeaseOwner.ofThread());
+        // Another thread than its own may start a step of an operation
+        if (request.lender() != null) {
+            request.lender().leaseOwner.addWithOuter(owners);
         }
+        OperationWait wait = new OperationWait(time, lock, queue(), owners, request);
+        wait.begin(poolCheck);
+        return wait;
+    }
+
+    void awaitProgressSince(long count, long nanos) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (progressCount == count) {
+                awaitProgress(nanos);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // under the lock
+    void recordProgress() {
+        progressCount++;
+        progress.signalAll();
     }
 
     /**
@@ -118,12 +161,7 @@ final class StepLock {
      */
     @SuppressWarnings("WaitNotInLoop") // callers wait in a loop
     long awaitProgress(long nanos) throws InterruptedException {
-        waiterCount++;
-        try {
-            return progress.awaitNanos(nanos);
-        } finally {
-            waiterCount--;
-        }
+        return progress.awaitNanos(nanos);
     }
 
     /** Waits until the operation starts, or ends without having started. */
@@ -162,13 +200,11 @@ final class StepLock {
     /** Waits for a condition that is evaluated under the lock. The interrupt status is preserved. */
     void awaitUninterruptibly(BooleanSupplier condition) {
         lock.lock();
-        waiterCount++;
         try {
             while (!condition.getAsBoolean()) {
                 progress.awaitUninterruptibly();
             }
         } finally {
-            waiterCount--;
             lock.unlock();
         }
     }

@@ -53,7 +53,7 @@ final class UserCodeInvocation {
         RunningBody runningBody = new RunningBody(resolveInterruptibleThread(), findOuterBody());
         call.thread = RunningBody.threadName();
         call.runningBody = runningBody;
-        OperationCall<?> previous = threads.enter(call);
+        Runnable leave = threads.enter(call);
         Scope callerScope = Scope.NONE;
         Scope scope = Scope.NONE;
         Object result = null;
@@ -75,7 +75,7 @@ final class UserCodeInvocation {
             close(scope);
             close(callerScope);
             runningBody.leave();
-            threads.enter(previous);
+            leave.run();
             call.thread = null;
         }
         return thrown == null ? result : null;
@@ -86,8 +86,7 @@ final class UserCodeInvocation {
         if (call.lease == null) {
             return run();
         }
-        boolean mayBeKept = call.outer != null || call.unregisterTransaction != null;
-        Lease bodyLease = call.lease.acquireForBody(call::cancel, mayBeKept ? this::share : lease -> {});
+        Lease bodyLease = call.lease.acquireForBody(call.leaseOwner, call::cancel);
         if (call.mayLoseSlot) {
             threads.stepLock.run((now, effects) -> threads.stepLock.lifecycle.lockWaits.onLockAcquired(call));
         }
@@ -104,10 +103,6 @@ final class UserCodeInvocation {
             }
         }
         return result;
-    }
-
-    private void share(Lease lease) {
-        threads.shareLease(call, lease);
     }
 
     private @Nullable Object run() throws Exception {
@@ -130,7 +125,7 @@ final class UserCodeInvocation {
     private @Nullable OperationInterceptor interceptor() {
         OperationInterceptor.Factory factory = call.operation.interceptor();
         if (factory != null && call.interceptor == null) {
-            call.interceptor = factory.create(call.interceptedCall());
+            call.interceptor = factory.create(call);
             Optional.ofNullable(call.nearestLease()).ifPresent(lease -> lease.isInJournal = true);
         } else if (call.operation.hasRollbackInMemory() && call.saga instanceof OperationCall<?> saga) {
             Optional.ofNullable(saga.interceptor).ifPresent(journal -> journal.onNestedOperation(call.name()));
@@ -150,7 +145,8 @@ final class UserCodeInvocation {
         RunningBody runningBody = new RunningBody();
         call.thread = RunningBody.threadName();
         call.runningRollback = runningBody;
-        OperationCall<?> previous = threads.enter(call);
+        call.leaseOwner.isRollingBack = true;
+        Runnable leave = threads.enter(call);
         Runnable restoreTransaction = target.surrounding.transactions().leaveEnded();
         Scope scope = enterContext(target);
         try {
@@ -175,8 +171,9 @@ final class UserCodeInvocation {
             restoreTransaction.run();
             runningBody.leave();
             call.runningRollback = null;
+            call.leaseOwner.isRollingBack = false;
             call.thread = null;
-            threads.enter(previous);
+            leave.run();
             interruptibleThread.unshield();
         }
     }
@@ -214,7 +211,7 @@ final class UserCodeInvocation {
         Duration maxWait = interceptor == null ? null : interceptor.lostLockWait();
         Lease lease;
         try {
-            lease = callLease.acquireForRollback(maxWait, this::share);
+            lease = callLease.acquireForRollback(call, maxWait);
         } catch (LockNotAcquiredException notAcquired) {
             if (interceptor == null
                     || maxWait == null
@@ -224,7 +221,8 @@ final class UserCodeInvocation {
             interceptor.leaveRollback(context);
             return;
         }
-        try (LeaseFrame frame = lease.enter()) {
+        try (lease;
+                LeaseFrame frame = lease.enter()) {
             hasStarted = true;
             rollback.undo(context.withLease(lease));
         }

@@ -15,8 +15,8 @@
  * </ol>
  *
  * <p>The other features build on that: {@code DependencyResolver} for dependencies, {@code NestedOperationRunner} for
- * nested operations, {@code SlotLender} and {@code WaitGraph} for operations that wait for each other, and
- * {@code TransactionalCaller} for the caller's transaction.
+ * nested operations, {@code SlotLender} and {@code OperationWait} for operations that wait for each other, and
+ * {@code CallingThreadRegistry} for the caller's transaction.
  */
 @NullMarked
 package io.coordination.operation;

@@ -34,7 +34,7 @@ public final class Observers<T> {
             T observer = observers.get(i);
             try {
                 notification.accept(observer);
-            } catch (RuntimeException | LinkageError | StackOverflowError failure) {
+            } catch (RuntimeException | Error failure) {
                 log.error("An observer has failed; the remaining observers are still notified: {}", observer, failure);
             }
         }

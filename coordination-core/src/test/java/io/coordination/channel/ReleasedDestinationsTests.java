@@ -3,10 +3,7 @@ package io.coordination.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.deadlock.DeadlockDetector;
 import io.coordination.durable.internal.WaiverExchange;
-import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.LockManagerBuilder;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import org.junit.jupiter.api.AfterEach;
@@ -34,17 +31,5 @@ class ReleasedDestinationsTests {
         new WaiverExchange(SELF, channel, time, scheduler).registerReceiver();
 
         assertThat(channel.receivers).containsKey("durable-waivers");
-    }
-
-    @Test
-    void suspectedDeadlocksAreReceived() {
-        try (DistributedLockManager locks =
-                new LockManagerBuilder().process(SELF).build()) {
-            DeadlockDetector.start(
-                            SELF, LockManagerBuilder.findLongWaits(locks).orElseThrow(), channel, time, scheduler)
-                    .close();
-        }
-
-        assertThat(channel.receivers).containsKey("suspected-deadlocks");
     }
 }

@@ -96,6 +96,6 @@ class DeadlockSearchTests {
     }
 
     private List<Deadlock> findDeadlocks() {
-        return DeadlockSearch.findDeadlocks(waits, resource -> holds.getOrDefault(resource, List.of()));
+        return DeadlockSearch.findDeadlocks(waits, (_, resource) -> holds.getOrDefault(resource, List.of()));
     }
 }

@@ -10,22 +10,22 @@ class LockCountersTests {
 
     @Test
     void admitsUpToTheWaitingLimit() {
-        assertThat(counters.admit()).isNull();
-        assertThat(counters.admit()).isNull();
-        assertThat(counters.admit()).isSameAs(Refusal.FULL);
-        assertThat(counters.admit()).as("a refusal does not use a slot").isSameAs(Refusal.FULL);
+        assertThat(counters.admit(() -> 1)).isNull();
+        assertThat(counters.admit(() -> 1)).isNull();
+        assertThat(counters.admit(() -> 1)).isSameAs(Refusal.FULL);
+        assertThat(counters.admit(() -> 1)).as("a refusal does not use a slot").isSameAs(Refusal.FULL);
         counters.onWaitEnded();
-        assertThat(counters.admit()).isNull();
+        assertThat(counters.admit(() -> 1)).isNull();
     }
 
     @Test
     void refusesAtTheResourceLimit() {
         counters.onResourceAdded();
-        assertThat(counters.admit()).isNull();
+        assertThat(counters.admit(() -> 1)).isNull();
         counters.onResourceAdded();
-        assertThat(counters.admit()).isSameAs(Refusal.FULL);
+        assertThat(counters.admit(() -> 1)).isSameAs(Refusal.FULL);
         counters.onResourceRemoved();
-        assertThat(counters.admit()).isNull();
+        assertThat(counters.admit(() -> 1)).isNull();
     }
 
     @Test
@@ -36,7 +36,7 @@ class LockCountersTests {
         counters.shutDown();
         var idle = counters.whenIdle();
         assertThat(counters.isShuttingDown()).isTrue();
-        assertThat(counters.admit()).isSameAs(Refusal.SHUT_DOWN);
+        assertThat(counters.admit(() -> 1)).isSameAs(Refusal.SHUT_DOWN);
         counters.onResourceRemoved();
         assertThat(idle).isNotDone();
         counters.onResourceRemoved();

@@ -2,6 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.Transactions;
 import io.coordination.jdbc.internal.dialect.PoolTimeouts;
+import io.coordination.jdbc.internal.transaction.PoolWaits;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome.Status;
@@ -9,6 +10,7 @@ import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationSurroundings;
 import io.coordination.operation.internal.OperationTransactions;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -69,6 +71,11 @@ public final class SpringTransactions implements OperationSurroundings, Transact
         @Override
         public Runnable leaveEnded() {
             return ThreadTransaction.isOnThread() ? TransactionOutcome.hideTransaction() : () -> {};
+        }
+
+        @Override
+        public @Nullable BooleanSupplier findPoolCheck() {
+            return new PoolWaits().findPoolCheck();
         }
 
         @Override

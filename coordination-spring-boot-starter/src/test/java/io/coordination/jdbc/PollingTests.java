@@ -7,10 +7,10 @@ import io.coordination.jdbc.internal.dialect.Dialect;
 import io.coordination.lock.AcquireAnswer;
 import io.coordination.lock.Holder;
 import io.coordination.lock.LeaseRequest;
-import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 import io.coordination.lock.Ticket;
+import io.coordination.lock.internal.FreeLockPolling;
 import io.coordination.redis.RedisLeaseStore;
 import io.coordination.support.server.RealRedis;
 import io.coordination.time.Moment;
@@ -143,16 +143,17 @@ class PollingTests {
             @Override
             public void close() {}
         };
-        PolledLeaseStore.Look query = awaited -> {
+        FreeLockPolling.Look query = awaited -> {
             pollMillis.add(TimeUnit.NANOSECONDS.toMillis(now.get()));
             return store.availableTo(WAITER, awaited);
         };
-        PolledLeaseStore polled = new PolledLeaseStore(
+        FreeLockPolling polled = new FreeLockPolling(
                 store, query, wakeUps, "poll", () -> new Moment(now.get(), now.get() / 1_000), scheduler);
         for (int key = 0; key < keys; key++) {
             Resource lock = Resource.of(lockName, name + key);
             store.acquire(request(lock, HOLDER));
-            assertThat(polled.acquire(request(lock, WAITER))).isInstanceOf(AcquireAnswer.Busy.class);
+            LeaseRequest waiting = request(lock, WAITER);
+            assertThat(polled.track(waiting, store.acquire(waiting))).isInstanceOf(AcquireAnswer.Busy.class);
         }
     }
 

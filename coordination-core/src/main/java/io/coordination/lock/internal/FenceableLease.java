@@ -8,13 +8,21 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A lease of the default manager on one resource, as a {@link FencingListener} sees it. */
+/** A lease of the default manager on one resource, as a {@link LeaseListener} sees it. */
 public interface FenceableLease extends Lease {
 
     boolean isFenced();
 
-    /** Returns a view with its own setting. Closing the view releases nothing. */
-    Lease withFenced(boolean fenced);
+    /** Returns what the request has told the listeners about the use of this handle. */
+    @Nullable
+    Object use();
+
+    /**
+     * Returns a view with its own settings. Closing the view releases nothing.
+     *
+     * @param fenced null to keep the setting of the lease
+     */
+    Lease view(@Nullable Boolean fenced, @Nullable Object use);
 
     /**
      * Returns the listener's object for this grant, and creates it on first use.
@@ -40,7 +48,7 @@ public interface FenceableLease extends Lease {
     /** Whether all handles of the grant were closed before it was lost. */
     boolean isReleased();
 
-    /** Declares that the work under this handle is done, and that only a transaction keeps it open. */
+    /** Declares that the work under this handle is done, and that only a transaction or a saga keeps it open. */
     void markRetained();
 
     boolean isRetained();
@@ -48,22 +56,11 @@ public interface FenceableLease extends Lease {
     /** Declares that only the acquiring thread will close this lease, which makes a deadlock through it certain. */
     void confineToThread();
 
-    enum Access {
-        NOW,
-        /** Once other work of the same saga or transaction has left the lease. */
-        LATER,
-        NEVER
-    }
+    /** Replaces the owner of this handle. Its frames stay. Takes no mutex but those of the record. */
+    void assignTo(LeaseOwner owner, Hold.Kind kind);
 
-    /** Decides when the calling thread may enter a lease instead of waiting for its release. */
-    @FunctionalInterface
-    interface Sharing {
-        /** @param isBlocking false if the thread goes on without the lease */
-        Access access(boolean isBlocking);
-    }
-
-    /** Lets other callers enter this lease until it is closed, one at a time. */
-    void share(Sharing sharing);
+    /** Acts on a change of the owner: gives a waiter its turn, and breaks new deadlocks. The caller must hold no mutex. */
+    void announce();
 
     /** Runs the action for each resource of a lease, unless the application has wrapped its lease. */
     static void forEach(Lease lease, Consumer<FenceableLease> action) {

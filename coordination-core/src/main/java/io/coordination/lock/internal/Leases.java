@@ -44,9 +44,7 @@ public final class Leases {
     public static <T extends @Nullable Object> T callWithin(List<Lease> leases, Callable<T> work) throws Exception {
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         try {
-            for (int i = leases.size() - 1; i >= 0; i--) {
-                frames.push(leases.get(i).enter());
-            }
+            leases.reversed().forEach(lease -> frames.push(lease.enter()));
             return work.call();
         } finally {
             frames.forEach(LeaseFrame::leave);
@@ -57,5 +55,11 @@ public final class Leases {
     public static boolean closeAndWait(Collection<Lease> leases) {
         leases.forEach(Lease::close);
         return leases.stream().allMatch(Lease::closeAndWait);
+    }
+
+    /** See {@link FenceableLease#assignTo}. Returns the lease. */
+    public static Lease assign(Lease lease, LeaseOwner owner, Hold.Kind kind) {
+        FenceableLease.forEach(lease, handle -> handle.assignTo(owner, kind));
+        return lease;
     }
 }

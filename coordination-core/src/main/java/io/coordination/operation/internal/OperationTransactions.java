@@ -1,6 +1,7 @@
 package io.coordination.operation.internal;
 
 import io.coordination.Transactions;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,4 +19,8 @@ public interface OperationTransactions extends Transactions {
 
     /** Whether the failure only says that the pool had no free connection. */
     boolean isPoolExhausted(Throwable failure);
+
+    /** See {@link io.coordination.lock.internal.LeaseListener#findPoolCheck}. */
+    @Nullable
+    BooleanSupplier findPoolCheck();
 }

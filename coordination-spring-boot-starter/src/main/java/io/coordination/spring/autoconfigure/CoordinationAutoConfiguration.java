@@ -8,8 +8,7 @@ import io.coordination.lock.LockObserver;
 import io.coordination.lock.LockedWorkListener;
 import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.lock.WakeUps;
-import io.coordination.lock.internal.FencingListener;
-import io.coordination.lock.internal.WaitTracer;
+import io.coordination.lock.internal.LeaseListener;
 import io.coordination.peer.PeerLeaseStore;
 import io.coordination.runtime.LogText;
 import io.coordination.spring.actuate.CoordinationNode;
@@ -29,6 +28,7 @@ import io.coordination.spring.internal.properties.ConfigurationAdvice;
 import io.coordination.spring.internal.properties.EnvironmentVariables;
 import io.coordination.spring.internal.properties.NamedSection;
 import io.coordination.spring.internal.properties.StrictBindHandlerAdvisor;
+import io.coordination.spring.internal.store.BeanStoreProvider;
 import io.coordination.spring.internal.store.MissingStore;
 import io.coordination.spring.method.ConfiguredLocks;
 import io.coordination.spring.method.LockSettings;
@@ -84,6 +84,9 @@ public final class CoordinationAutoConfiguration {
                     TIMEOUT,
                     instance.time(),
                     instance.scheduler());
+            if (provider instanceof BeanStoreProvider<?> builtIn) {
+                store.pollWith(builtIn.polling());
+            }
             // Do not wait for the store a second time
             Throwable failure = claims.stream()
                     .flatMap(claim -> claim.failure().stream())
@@ -180,8 +183,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
             ObjectProvider<LockedWorkListener> workListeners,
-            ObjectProvider<FencingListener> fencing,
-            ObjectProvider<WaitTracer> waitTracer,
+            ObjectProvider<LeaseListener> listeners,
             BeanFactory beans,
             ObjectProvider<TaskDecorator> decorators,
             Environment environment) {
@@ -209,9 +211,8 @@ public final class CoordinationAutoConfiguration {
         if (store instanceof ThreadedLeaseStore) {
             providers.ifAvailable(provider -> provider.wakeUps().ifPresent(builder::wakeUps));
         }
-        fencing.ifUnique(builder::fencing);
-        waitTracer.ifUnique(builder::waitTracer);
-        builder.guard(new DurableOperationsGuard(UsedBeans.of(beans)));
+        listeners.orderedStream().forEach(builder::listener);
+        builder.listener(new DurableOperationsGuard(UsedBeans.of(beans)));
         observers.orderedStream().forEach(builder::observer);
         workListeners.orderedStream().forEach(builder::workListener);
         return builder.build();

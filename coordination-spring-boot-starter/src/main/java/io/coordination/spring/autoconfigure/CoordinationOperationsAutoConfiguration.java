@@ -2,6 +2,7 @@ package io.coordination.spring.autoconfigure;
 
 import io.coordination.jdbc.SpringTransactions;
 import io.coordination.jdbc.internal.connection.PoolState;
+import io.coordination.jdbc.internal.transaction.PoolWaits;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.operation.AtomicOperationExecutor;
@@ -102,6 +103,11 @@ public final class CoordinationOperationsAutoConfiguration {
         @ConditionalOnMissingBean
         SpringTransactions coordinationTransactions() {
             return new SpringTransactions(PoolState::hasSpareConnection);
+        }
+
+        @Bean
+        PoolWaits coordinationPoolWaits() {
+            return new PoolWaits();
         }
     }
 

@@ -229,7 +229,7 @@ public record CoordinationProperties(
      * @param onStoreFailure Whether a call fails, is skipped, or runs without its lock when the store does not respond.
      * @param minimumHold Minimum time a lock stays held, even if its holder finishes earlier.
      * @param renew Whether leases are renewed automatically until they are released.
-     * @param maximumWaiting Maximum number of waiting acquisitions across all locks.
+     * @param maximumWaiting Maximum number of waiting acquisitions. Locks with few waiters may exceed it.
      * @param maximumResources Maximum number of locks that may be held or waited for at a time.
      * @param names Settings by lock name. They override annotations and the default settings.
      * @param fenced Whether the database transactions under a lock are fenced, so that a holder that pauses past its

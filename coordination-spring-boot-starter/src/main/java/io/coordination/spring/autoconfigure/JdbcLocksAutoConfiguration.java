@@ -21,7 +21,7 @@ import io.coordination.job.LocalJobStore;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
 import io.coordination.lock.LocalLeaseStore;
-import io.coordination.lock.PolledLeaseStore;
+import io.coordination.lock.internal.FreeLockPolling;
 import io.coordination.spring.autoconfigure.internal.startup.BootAutoConfigurationNames;
 import io.coordination.spring.internal.fence.FenceRuntime;
 import io.coordination.spring.internal.link.ClusterName;
@@ -198,8 +198,8 @@ public final class JdbcLocksAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     @Lazy
-    PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance instance) {
-        return new PolledLeaseStore(
+    FreeLockPolling coordinationFreeLockPolling(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance instance) {
+        return new FreeLockPolling(
                 store,
                 awaited -> store.availableTo(instance.id(), awaited),
                 wakeUps.shared(),

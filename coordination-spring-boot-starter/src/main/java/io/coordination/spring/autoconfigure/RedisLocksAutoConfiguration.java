@@ -3,7 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseStore;
-import io.coordination.lock.PolledLeaseStore;
+import io.coordination.lock.internal.FreeLockPolling;
 import io.coordination.redis.RedisJobStore;
 import io.coordination.redis.RedisLeaseStore;
 import io.coordination.redis.RedisMailbox;
@@ -140,9 +140,9 @@ public final class RedisLocksAutoConfiguration {
         }
 
         @Bean(destroyMethod = "close")
-        PolledLeaseStore coordinationPolledLeaseStore(
+        FreeLockPolling coordinationFreeLockPolling(
                 RedisLeaseStore store, RedisWakeUps wakeUps, LocalInstance instance) {
-            return new PolledLeaseStore(
+            return new FreeLockPolling(
                     store,
                     awaited -> store.availableTo(instance.id(), awaited),
                     wakeUps.wakeUps(),

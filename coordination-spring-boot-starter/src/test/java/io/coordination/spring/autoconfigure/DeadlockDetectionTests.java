@@ -7,25 +7,19 @@ import io.coordination.deadlock.DeadlockDetector;
 import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockDeadlockException;
-import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.spring.internal.link.LocalInstance;
 import io.coordination.spring.page.CoordinationPageEndpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -61,39 +55,6 @@ class DeadlockDetectionTests {
 
             assertOneVictim(voters.instance("box-a"), voters.instance("box-b"));
         }
-    }
-
-    @Test
-    @Tag("system")
-    @ExtendWith(OutputCaptureExtension.class)
-    void cycleOfLeasesThatWorkersHoldIsOnlyLogged(CapturedOutput output) {
-        CompletableFuture<Void> workersEnd = new CompletableFuture<>();
-        List<CompletableFuture<Object>> dispatchers = Stream.of(0, 1)
-                .map(own -> {
-                    DistributedLockManager locks = instances
-                            .start("H2", List.of(BankApplication.class), "--coordination.node-id=box-" + own)
-                            .getBean(DistributedLockManager.class);
-                    return CompletableFuture.<Object>supplyAsync(
-                            () -> {
-                                try {
-                                    workersEnd.thenRun(locks.acquire(Resource.named("export-" + own))::close);
-                                    barrier.await();
-                                    return locks.call(
-                                            Resource.named("export-" + (1 - own)),
-                                            LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(2)),
-                                            lease -> "done");
-                                } catch (Exception failure) {
-                                    return failure;
-                                }
-                            },
-                            task -> new Thread(task).start());
-                })
-                .toList();
-
-        StoreBackedInstances.eventually(() -> assertThat(output).contains("These threads may be in a deadlock"));
-        workersEnd.complete(null);
-
-        assertThat(dispatchers).extracting(CompletableFuture::join).containsOnly("done");
     }
 
     @Test

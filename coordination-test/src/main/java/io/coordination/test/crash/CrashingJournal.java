@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -210,11 +209,6 @@ final class CrashingJournal implements Journal {
 
         CrashingTransaction(Transaction transaction) {
             this.transaction = transaction;
-        }
-
-        @Override
-        public BooleanSupplier poolStarvationCheck() {
-            return transaction.poolStarvationCheck();
         }
 
         @Override

@@ -8,10 +8,9 @@ import org.openjdk.jcstress.annotations.Expect;
 import org.openjdk.jcstress.annotations.JCStressTest;
 import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
-import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** Stress tests for the lock-free handle count of a grant and the visibility of its loss. */
+/** Stress tests for the visibility of a grant's loss. */
 public class GrantStress {
 
     private static Grant grant() {
@@ -22,34 +21,6 @@ public class GrantStress {
         Waiter waiter = new Waiter(Resource.named("seat"), options, holder, ticket, now);
         StoreLease storeLease = new StoreLease(ticket, options.lease(), 1, now);
         return new Grant(waiter, storeLease, now);
-    }
-
-    @JCStressTest
-    @Outcome(
-            id = "true, false, true",
-            expect = Expect.ACCEPTABLE,
-            desc = "re-entered first: the new handle is the last")
-    @Outcome(id = "false, true, false", expect = Expect.ACCEPTABLE, desc = "closed first: re-entry is refused")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "the grant was revived, ended twice, or never ended")
-    @State
-    public static class GrantIsNeverRevived {
-
-        private final Grant grant = grant();
-
-        @Actor
-        public void reenter(ZZZ_Result r) {
-            r.r1 = grant.openHandle();
-        }
-
-        @Actor
-        public void close(ZZZ_Result r) {
-            r.r2 = grant.closeHandle();
-        }
-
-        @Arbiter
-        public void closeRemainingHandle(ZZZ_Result r) {
-            r.r3 = r.r1 && grant.closeHandle();
-        }
     }
 
     @JCStressTest

@@ -24,18 +24,18 @@ public class LockCountersStress {
 
         @Actor
         public void actor1(ZZZ_Result r) {
-            r.r1 = counters.admit() == null;
+            r.r1 = counters.admit(() -> 1) == null;
         }
 
         @Actor
         public void actor2(ZZZ_Result r) {
-            r.r2 = counters.admit() == null;
+            r.r2 = counters.admit(() -> 1) == null;
         }
 
         @Arbiter
         public void admitNext(ZZZ_Result r) {
             counters.onWaitEnded();
-            r.r3 = counters.admit() == null;
+            r.r3 = counters.admit(() -> 1) == null;
         }
     }
 

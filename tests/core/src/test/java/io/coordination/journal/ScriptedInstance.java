@@ -69,7 +69,7 @@ final class ScriptedInstance extends VirtualProcess {
         locks = new LockManagerBuilder()
                 .nodeId(node)
                 .store(scenario.lockStore)
-                .guard(durableOperations.leaseGuard())
+                .listener(durableOperations.leaseGuard())
                 .timeSource(this)
                 .scheduler(this)
                 .executor(this::execute)

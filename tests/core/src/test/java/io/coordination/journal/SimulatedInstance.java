@@ -70,7 +70,7 @@ final class SimulatedInstance extends VirtualProcess implements OperationSurroun
         locks = new LockManagerBuilder()
                 .nodeId("i" + number)
                 .store(walk.lockStore)
-                .guard(durableOperations.leaseGuard())
+                .listener(durableOperations.leaseGuard())
                 .timeSource(this)
                 .scheduler(this)
                 .executor(this::execute)

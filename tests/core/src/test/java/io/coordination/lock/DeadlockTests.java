@@ -114,21 +114,6 @@ class DeadlockTests {
     }
 
     @Test
-    void callersWithConsistentOrderAreNeverRefused() {
-        List<CallerThread> callers = IntStream.range(0, 8)
-                .mapToObj(i -> new CallerThread("t" + i, () -> {
-                    for (int n = 0; n < 500; n++) {
-                        int low = (i + n) % 3;
-                        locks.run(account(low), first -> acquireAndRelease(account(low + 1)));
-                    }
-                    return "done";
-                }))
-                .toList();
-
-        assertThat(callers).extracting(CallerThread::outcome).containsOnly("done");
-    }
-
-    @Test
     void threadThatEntersLeaseBecomesHolder() throws Exception {
         Lease sharedLease = locks.acquireAsync(A, OPTIONS).join();
         Object outcome = locks.call(B, OPTIONS, held -> {
@@ -166,17 +151,11 @@ class DeadlockTests {
     }
 
     @Test
-    void cycleOfConfinedLeasesIsBrokenAfterLongWait() throws Exception {
+    void cycleOfConfinedLeasesIsBroken() throws Exception {
         CompletableFuture<Void> bothAcquired = new CompletableFuture<>();
         CallerThread first = startBlockedCaller("first", () -> acquireBothWithoutFrame(A, bothAcquired, B));
         CallerThread second = startBlockedCaller("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
         bothAcquired.complete(null);
-        awaitWaiter(A, second);
-        awaitWaiter(B, first);
-
-        time.advance(LONG_WAIT.minusMillis(1));
-        assertThat(locks.locks()).extracting(LockStatus::waiting).containsExactly(1, 1);
-        time.advance(Duration.ofMillis(1));
 
         assertThat(List.of(first.outcome(), second.outcome()))
                 .filteredOn(outcome -> !outcome.equals("done"))

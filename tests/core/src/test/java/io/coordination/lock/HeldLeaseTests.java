@@ -218,18 +218,6 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
                 .isFalse();
     }
 
-    @Test
-    void closedGrantCannotOpenNewHandle() {
-        Grant grant = acquireGrant(OPTIONS, false);
-        assertThat(grant.openHandle()).isTrue();
-        assertThat(grant.closeHandle()).isFalse();
-        assertThat(grant.closeHandle()).isTrue();
-        assertThat(grant.openHandle()).isFalse();
-        assertThat(grant.openHandle())
-                .as("a failed attempt does not open a handle")
-                .isFalse();
-    }
-
     private StoreLease createStoreLease(long micros, boolean othersMayWait) {
         Ticket ticket = new Ticket(micros, HOLDER.process());
         StoreLease storeLease = new StoreLease(ticket, LEASE, 1, now());

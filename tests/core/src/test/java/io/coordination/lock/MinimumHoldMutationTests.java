@@ -35,8 +35,8 @@ class MinimumHoldMutationTests {
                         "a call with several locks writes no hold",
                         Mutant.of(
                                 LeaseHandle.class,
-                                "resourceLease instanceof LeaseHandle handle",
-                                "$0 && handle.isClosed()"),
+                                "FenceableLease.forEach(lease, handle -> action",
+                                "if (lease instanceof LeaseHandle) $0"),
                         MinimumHoldTests::asyncCallWritesHoldsBeforeBodyRuns,
                         "kept after a crash"),
                 mutation(
@@ -47,9 +47,9 @@ class MinimumHoldMutationTests {
                 mutation(
                         "a refused grant keeps its hold",
                         Mutant.of(
-                                GuardedLeases.class,
-                                "lease.closeUnused(); result.completeExceptionally",
-                                "lease.close(); result.completeExceptionally"),
+                                Acquirer.class,
+                                "lease.closeUnused(); if (failure != null)",
+                                "lease.close(); if (failure != null)"),
                         MinimumHoldTests::grantRejectedByGuardHasNoHold,
                         "no work was done"),
                 mutation(
@@ -114,12 +114,7 @@ class MinimumHoldMutationTests {
                         "a suspended machine extends its hold",
                         Mutant.of(StoredHold.class, "now.nanosSince(since)", "now.nanos() - since.nanos()"),
                         MinimumHoldTests::wallClockJumpDoesNotEndHold,
-                        "the store is queried"),
-                mutation(
-                        "the store is assumed never to shorten a lease",
-                        Mutant.of(StoredHold.class, "confirmedUntil = 0;", ""),
-                        MinimumHoldTests::holdIsRewrittenIfRenewalsShortenLease,
-                        "written again"));
+                        "the store is queried"));
     }
 
     /**

@@ -3,11 +3,12 @@ package io.coordination.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.coordination.lock.internal.LeaseListener;
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.test.FaultyStore.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,7 +92,7 @@ class MinimumHoldTests extends MinimumHoldFixture {
     @Test
     void grantRejectedByGuardHasNoHold() {
         DistributedLockManager guarded =
-                builder("guarded", faultyStore).guard(new RejectingGuard()).build();
+                builder("guarded", faultyStore).listener(new RejectingGuard()).build();
 
         assertThat(guarded.acquireAsync(JOB, WITH_MINIMUM_HOLD)).isCompletedExceptionally();
         assertThat(isFree()).as("no work was done").isTrue();
@@ -249,56 +250,11 @@ class MinimumHoldTests extends MinimumHoldFixture {
         assertThat(faultyStore.acquisitions()).as("the store is queried").isEqualTo(2);
     }
 
-    @Test
-    void holdIsRewrittenIfRenewalsShortenLease() {
-        RenewalRecordingStore recordingStore = new RenewalRecordingStore();
-        Lease lease = builder("old", recordingStore)
-                .build()
-                .acquireAsync(JOB, WITH_MINIMUM_HOLD)
-                .join();
-        time.advance(Duration.ofMinutes(1));
-
-        lease.close();
-
-        assertThat(recordingStore.lastRenewalDuration).as("written again").isEqualTo(MINIMUM_HOLD.minusMinutes(1));
-    }
-
-    private static final class RejectingGuard implements LeaseGuard {
+    private static final class RejectingGuard implements LeaseListener {
 
         @Override
-        public boolean isGuarded(String name) {
-            return true;
-        }
-
-        @Override
-        public CompletableFuture<?> check(List<Lease> leases) {
+        public CompletableFuture<Boolean> check(List<Lease> granted, List<LeaseOwner> waiting) {
             return CompletableFuture.failedFuture(new IllegalStateException("refused"));
-        }
-
-        @Override
-        public Runnable onWaitStarted(Consumer<String> refuse) {
-            return () -> {};
-        }
-    }
-
-    private final class RenewalRecordingStore implements LeaseStore {
-
-        Duration lastRenewalDuration = Duration.ZERO;
-
-        @Override
-        public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            store.acquire(request, reply);
-        }
-
-        @Override
-        public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            lastRenewalDuration = request.lease();
-            store.renew(request, reply);
-        }
-
-        @Override
-        public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            store.release(resource, ticket, reply);
         }
     }
 }

@@ -96,6 +96,10 @@ class SeveralLocksTests {
         first.close();
         awaitWaiter(B);
         time.advance(Duration.ofSeconds(3));
+        // The waiter may set its timer only now
+        while (!call.isDone()) {
+            time.advance(Duration.ZERO);
+        }
 
         assertThatThrownBy(call::join)
                 .cause()

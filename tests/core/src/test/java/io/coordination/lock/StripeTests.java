@@ -158,13 +158,13 @@ class StripeTests {
     }
 
     private Grant acquire(Resource resource, LockOptions options) {
-        assertThat(counters.admit()).isNull();
+        assertThat(counters.admit(() -> 0)).isNull();
         Waiter waiter = stripe.step(resource, (lock, now) -> lock.acquire(options, HOLDER, now));
         return (Grant) waiter.join();
     }
 
     private void release(Grant grant) {
-        stripe.stepIfPresent(grant.waiter.resource, (lock, now) -> lock.onReleased(grant, now));
+        stripe.run(grant.waiter.resource, (lock, now) -> lock.onReleased(grant, now));
     }
 
     private List<Resource> retainedResources() {

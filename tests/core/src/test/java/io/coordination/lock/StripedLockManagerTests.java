@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -114,6 +115,33 @@ class StripedLockManagerTests {
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(1)));
         time.advance(Duration.ofSeconds(1));
         assertThat(assertNotAcquired(waiting)).hasMessageContaining("within 1000 ms");
+    }
+
+    @Test
+    void timeoutNamesTheBusyLockWhileTheNextRequestIsUnanswered() throws InterruptedException {
+        Lease first = locks.acquire(SEAT, OPTIONS);
+        CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(1)));
+        time.advance(Duration.ofMillis(990));
+        faultyStore.onAcquire(Fault.SILENT);
+        locks.revoke(SEAT);
+        time.advance(Duration.ofMillis(10));
+
+        assertThat(assertNotAcquired(waiting)).hasMessageContaining("held by " + first.holder());
+    }
+
+    @Test
+    void waitersForOneLockLeaveRoomForOthers() throws InterruptedException {
+        locks.acquire(SEAT, OPTIONS);
+        assertThat(Stream.generate(() -> locks.acquireAsync(SEAT, OPTIONS)).limit(10_000))
+                .noneMatch(CompletableFuture::isDone);
+        assertThat(assertNotAcquired(locks.acquireAsync(SEAT, OPTIONS)).reason())
+                .isEqualTo(LockNotAcquiredException.Reason.FULL);
+
+        Resource other = Resource.named("other");
+        Lease free = locks.acquire(other, OPTIONS);
+        CompletableFuture<Lease> next = locks.acquireAsync(other, OPTIONS);
+        free.close();
+        assertThat(next).isCompleted();
     }
 
     @Test

@@ -258,7 +258,7 @@ final class Walk {
 
         void releaseHeld() {
             Grant grant = held;
-            if (grant != null && grant.closeHandle()) {
+            if (grant != null) {
                 log("%s closes %s", this, grant.token());
                 held = null;
                 lock.onReleased(grant, now());

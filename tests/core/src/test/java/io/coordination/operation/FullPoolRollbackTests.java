@@ -46,6 +46,11 @@ class FullPoolRollbackTests {
         }
 
         @Override
+        public @Nullable BooleanSupplier findPoolCheck() {
+            return null;
+        }
+
+        @Override
         public boolean isPoolExhausted(Throwable failure) {
             return failure instanceof SQLTransientConnectionException;
         }

@@ -10,10 +10,12 @@ import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LongWaits;
 import io.coordination.lock.Resource;
 import io.coordination.test.VirtualTime;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -142,6 +144,43 @@ class KeptLeaseTests {
         assertThat(locks.locks()).isEmpty();
     }
 
+    @Test
+    void sagaUnderTheThreadsLockEntersOnceARunningOperationHasEnded() throws Exception {
+        locks.run(SEAT, OPTIONS, _ -> {
+            CompletableFuture<String> work = new CompletableFuture<>();
+            ops.executor.start(asyncStep(work));
+            ops.executor.execute(Operation.of("saga", _ -> assertEntersAfter(() -> work.complete("done"))));
+        });
+
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void otherInstancesLearnOfASagaThatGetsItsLockDuringAWait() throws Exception {
+        Resource table = Resource.named("table");
+        CompletableFuture<String> work = new CompletableFuture<>();
+        Lease busy = locks.acquire(table, OPTIONS);
+        OperationHandle<Boolean> saga = ops.executor.submit(Operation.of("saga", context -> {
+            context.start(asyncStep(work));
+            return locks.call(table, OPTIONS, _ -> true);
+        }));
+        while (locks.status(table).orElseThrow().waiting() == 0) {
+            Thread.onSpinWait();
+        }
+        work.complete("done");
+        time.advance(Duration.ofSeconds(2));
+
+        LongWaits waits = LockManagerBuilder.findLongWaits(locks).orElseThrow();
+        while (waits.findHolds(SEAT).isEmpty()) {
+            Thread.onSpinWait();
+        }
+        assertThat(waits.list())
+                .singleElement()
+                .satisfies(wait -> assertThat(wait.wanted()).containsExactly(table));
+        busy.close();
+        assertThat(saga.await()).isTrue();
+    }
+
     private static Operation<String> asyncStep(CompletableFuture<String> work) {
         return Operation.ofAsync("step", context -> work)
                 .withLock(SEAT, OPTIONS)
@@ -219,15 +258,52 @@ class KeptLeaseTests {
     }
 
     @Test
-    void asyncRequestWaitsForTheSaga() throws Exception {
-        CompletableFuture<Lease> request = ops.executor.execute(Operation.of("saga", context -> {
+    void asyncRequestTakesTurnsWithTheSaga() throws Exception {
+        ops.executor.execute(Operation.of("saga", context -> {
             context.execute(step("step", OPTIONS));
-            CompletableFuture<Lease> pending = locks.acquireAsync(SEAT, OPTIONS);
-            assertThat(pending).isNotDone();
-            return pending;
+            Lease first = locks.acquireAsync(SEAT, OPTIONS).getNow(null);
+            CompletableFuture<Lease> second = locks.acquireAsync(SEAT, OPTIONS);
+            assertThat(second).isNotDone();
+            assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
+            first.close();
+            return second.join().closeAndWait();
         }));
+        assertThat(locks.locks()).isEmpty();
+    }
 
-        assertThat(request.join().closeAndWait()).isTrue();
+    /** It would read the rows beside the transaction, which has not committed. */
+    @Test
+    void asyncRequestWaitsForTheTransactionOfTheSaga() throws Exception {
+        ops.executor.execute(Operation.of("saga", context -> {
+            context.execute(step("first", OPTIONS));
+            List<CompletableFuture<Lease>> requests = new ArrayList<>();
+            transaction.commit(() -> {
+                context.execute(step("second", OPTIONS));
+                requests.add(locks.acquireAsync(SEAT, OPTIONS));
+                assertThat(locks.status(SEAT).orElseThrow().waiting()).isOne();
+            });
+            return requests.getFirst().join().closeAndWait();
+        }));
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Test
+    void rollbackWaitsForWorkThatHasEntered() throws Exception {
+        CompletableFuture<Lease> entered = new CompletableFuture<>();
+        OperationHandle<String> saga = ops.executor.submit(Operation.<String>of("saga", context -> {
+            context.execute(step("step", OPTIONS));
+            entered.complete(locks.acquireAsync(SEAT, OPTIONS).join());
+            throw new IllegalStateException("broken");
+        }));
+        entered.join();
+        while (locks.status(SEAT).orElseThrow().waiting() == 0 && ops.log.isEmpty()) {
+            Thread.onSpinWait();
+        }
+        ops.log.add("work");
+        entered.join().close();
+
+        awaitReport(saga);
+        assertThat(ops.log).containsExactly("work", "undo step");
     }
 
     @Test

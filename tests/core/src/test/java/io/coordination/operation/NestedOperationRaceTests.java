@@ -21,6 +21,9 @@ class NestedOperationRaceTests {
 
     private static final int ROUNDS = 2_000;
 
+    /** With a character that the key of a lock must not have. */
+    private static final String KEY = "key\n";
+
     private final ExecutorService helperThreads = Executors.newFixedThreadPool(2);
     private final AtomicOperationExecutor executor = new OperationExecutorBuilder()
             .concurrency(3)
@@ -40,12 +43,12 @@ class NestedOperationRaceTests {
                     return true;
                 })
                 .withId("blocker")
-                .withKey("key"));
+                .withKey(KEY));
     }
 
     @Test
     void waiterAcquiresKeyThatIsReleasedConcurrently() throws Exception {
-        runRace(Operation.of("nested", context -> 1).withKey("key"));
+        runRace(Operation.of("nested", context -> 1).withKey(KEY));
     }
 
     @Test

@@ -54,8 +54,8 @@ final class OperationMutations {
                         Mutant.of(OperationLifecycle.class, "lockWaits.onStarted(next, now.nanos());", "$0 break;")),
                 new Mutation(
                         "a key is not released",
-                        "k. is still held.*|.*never finished",
-                        Mutant.of(OperationScheduler.class, "releaseKeys(task);", "")),
+                        "a key was not released|.*never finished",
+                        Mutant.of(OperationScheduler.class, "queue.releaseKeys(task); if (tryAdopt", "if (tryAdopt")),
                 new Mutation(
                         "a slot is not released",
                         "a slot is free.*|.*never finished|a slot was not released",
@@ -81,11 +81,17 @@ final class OperationMutations {
                 new Mutation(
                         "a nested operation takes a key that another operation holds",
                         "two operations hold the key.*",
-                        Mutant.of(OperationScheduler.class, "new Wait.OnKey(key)", "null")),
+                        Mutant.of(
+                                OperationLifecycle.class,
+                                "!scheduler.registry.queue.mayEnter(task, outer, thread)",
+                                "false")),
                 new Mutation(
                         "nested operations use the outermost operation's key concurrently",
                         "two operations hold the key.*",
-                        Mutant.of(OperationScheduler.class, "outer.findConcurrentWithKey(key)", "null")),
+                        Mutant.of(
+                                OperationQueue.class,
+                                "enclosing.isWithin(last)",
+                                "enclosing.isWithin(last.outermostOperation())")),
                 new Mutation(
                         "unknown dependencies and cycles are accepted",
                         "an unknown dependency was accepted|a cycle was accepted",
@@ -114,17 +120,16 @@ final class OperationMutations {
                         ".* began before .*|.*did not succeed",
                         Mutant.of(
                                 OperationScheduler.class,
-                                "task.leave(); if (tryAdopt(task, completion))",
-                                "task.leave(); if (false)")),
+                                "queue.releaseKeys(task); if (tryAdopt(task, completion))",
+                                "queue.releaseKeys(task); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
                         ".*never finished",
-                        Mutant.of(
-                                WaitGraph.class, "new WaitResolution.Deadlock(path())", "new WaitResolution.Await()")),
+                        Mutant.of(OperationWait.class, "aborted.complete(new OperationDeadlockException(path));", "")),
                 new Mutation(
                         "no execution slot is lent",
                         ".*never finished",
-                        Mutant.of(WaitGraph.class, "new WaitResolution.Lend(borrower)", "new WaitResolution.Await()")),
+                        Mutant.of(OperationWait.class, "return search.borrower;", "return null;")),
                 new Mutation(
                         "nested operations are undone in forward order",
                         ".*is undone out of order",
@@ -133,11 +138,18 @@ final class OperationMutations {
                                 "compensations.forEach(",
                                 "java.util.Collections.reverse(compensations = new ArrayList<>(compensations)); $0")),
                 new Mutation(
+                        "a step that is undone after its transaction is not awaited",
+                        "a rollback runs while a nested operation is still running.*|a key was not released",
+                        Mutant.of(
+                                OperationRun.class,
+                                "return task.hasNested(other -> !other.awaitsTransaction)",
+                                "$0 && false")),
+                new Mutation(
                         "nested operations are not awaited",
                         ".+",
                         Mutant.of(
                                 OperationRun.class,
-                                "task.hasNested(other -> !other.awaitsTransaction)",
+                                "if (task.hasNested(other -> !other.awaitsTransaction)",
                                 "$0 && false")),
                 new Mutation(
                         "a late success replaces the reported outcome",

@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.operation.OwnCommit.Outcome;
 import io.coordination.operation.WalkOperation.Action;
 import io.coordination.time.Moment;
@@ -16,6 +17,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +122,7 @@ final class OperationWalk implements LifecycleEffects {
             operation.isRollingBack = false;
             operation.isCommitting = false;
             operation.epoch++;
+            stopWaitingForKey(operation);
             step(moment -> {
                 lifecycle.forceEnd(operation, moment, this);
                 return operation;
@@ -345,9 +348,11 @@ final class OperationWalk implements LifecycleEffects {
         boolean isBlocked = operation.currentNested != null || operation.lentTo != null;
         if (operation.isBodyRunning
                 && !isBlocked
-                && (operation.respondsToStop || operation.awaitedOperation != null || operation.requestedKey != null)) {
+                && (operation.respondsToStop
+                        || operation.awaitedOperation != null
+                        || operation.stepAwaitingKey != null)) {
             operation.awaitedOperation = null;
-            operation.waits = List.of();
+            operation.endWait();
             schedule(NANOS_PER_MILLI, operation, () -> exitBody(operation, false));
         }
     }
@@ -404,7 +409,7 @@ final class OperationWalk implements LifecycleEffects {
         operation.settledCount++;
         operation.epoch++;
         invariants.onSettled(operation, report);
-        log("settled %s root %s held %s", operation.id, operation.root.id, operation.root.keys);
+        log("settled %s", operation.id);
         if (operation.run == null) {
             count("unstarted " + outcome);
             pendingEffects.add(() -> invariants.checkNeverStarted(operation, outcome, currentBatch));
@@ -413,9 +418,6 @@ final class OperationWalk implements LifecycleEffects {
 
     @Override
     public void onStalled(Duration since, Moment moment) {}
-
-    @Override
-    public void onSlotShortage() {}
 
     @Override
     public void wakeAt(long nanos) {}
@@ -431,12 +433,8 @@ final class OperationWalk implements LifecycleEffects {
             operation.transaction = new ArrayList<>();
         }
         log(
-                "begin %s key %s root %s holds %s%s",
-                operation.id,
-                operation.key,
-                operation.root.id,
-                operation.root.keys,
-                operation.outer == null ? "" : " within " + operation.outer.id);
+                "begin %s key %s%s",
+                operation.id, operation.key, operation.outer == null ? "" : " within " + operation.outer.id);
         perform(operation, Objects.requireNonNull(operation.firstStep));
     }
 
@@ -446,8 +444,8 @@ final class OperationWalk implements LifecycleEffects {
             if (attempt.number() == 1 && operation.transaction != null) {
                 operation.transaction.add(operation);
                 operation.joinedTransaction = operation.transaction;
-                TransactionalCaller existingCaller = operation.transaction.get(0).caller;
-                operation.caller = existingCaller == null ? new TransactionalCaller() : existingCaller;
+                operation.transactionThread = Objects.requireNonNullElse(
+                        operation.transaction.getFirst().transactionThread, operation.thread());
                 requireRun(operation).isInTransaction = true;
             }
             operation.isBodyRunning = true;
@@ -499,7 +497,7 @@ final class OperationWalk implements LifecycleEffects {
         return true;
     }
 
-    /** Notifies the participants in reverse order of joining, each one after the previous one has finished. */
+    /** Notifies the participants in reverse order of joining, most after the previous one has finished. */
     private void endTransaction(List<WalkOperation> transaction, boolean commits, Runnable continuation) {
         if (transaction.isEmpty()) {
             continuation.run();
@@ -508,14 +506,20 @@ final class OperationWalk implements LifecycleEffects {
         WalkOperation operation = transaction.remove(transaction.size() - 1);
         log("transaction ends for %s, %s", operation.id, commits);
         operation.transaction = null;
+        operation.transactionThread = null;
         if (operation.settledCount > 0) {
             endTransaction(transaction, commits, continuation);
             return;
         }
-        operation.afterEnd = () -> endTransaction(transaction, commits, continuation);
+        // With a full pool, a step is undone on another thread
+        boolean isOffloaded = !transaction.isEmpty() && random.nextInt(3) == 0;
+        operation.afterEnd = isOffloaded ? null : () -> endTransaction(transaction, commits, continuation);
         operation.isSuccessInvalidated |=
                 !commits && requireRun(operation).awaitsTransaction() && operation.hasSucceeded();
         perform(operation, step(moment -> lifecycle.onTransactionEnded(operation, commits, moment, this)));
+        if (isOffloaded) {
+            endTransaction(transaction, commits, continuation);
+        }
     }
 
     private static OperationRun requireRun(WalkOperation operation) {
@@ -585,6 +589,7 @@ final class OperationWalk implements LifecycleEffects {
     }
 
     private void resume(WalkOperation operation) {
+        operation.endWait();
         if (operation.isStopped && operation.respondsToStop) {
             exitBody(operation, false);
             return;
@@ -611,11 +616,8 @@ final class OperationWalk implements LifecycleEffects {
         operation.isBodyRunning = false;
         operation.isCommitting = false;
         operation.awaitedOperation = null;
-        operation.waits = List.of();
-        if (operation.requestedKey != null) {
-            scheduler.registry.queue.removeWaiter(operation.requestedKey, operation.root);
-            operation.requestedKey = null;
-        }
+        operation.endWait();
+        stopWaitingForKey(operation);
         log("exits %s %s", operation.id, succeeds);
         if (!succeeds) {
             invalidateNested(operation);
@@ -632,29 +634,24 @@ final class OperationWalk implements LifecycleEffects {
             exitBody(outer, false);
             return;
         }
+        outer.endWait();
         boolean isNew = template.run == null && template.outer == null && template.settledCount == 0;
-        WalkOperation created = isNew ? template : createOperation(List.of(), 3, false);
-        boolean transactionHoldsKey = created.key != null
-                && outer.transaction != null
-                && outer.transaction.stream()
-                        .anyMatch(earlier -> earlier.isAwaitingTransactionEnd && created.key.equals(earlier.key));
-        WalkOperation nested = transactionHoldsKey ? created.withoutKey() : created;
+        WalkOperation nested = isNew ? template : createOperation(List.of(), 3, false);
         Admission admission = step(moment -> {
-            Admission decision = lifecycle.startNested(nested, outer, moment, this);
+            Admission decision = lifecycle.startNested(nested, outer, outer.thread(), moment, this);
             if (nested.run != null) {
                 resolveDependencies(nested);
                 register(nested);
                 count("nested");
                 if (isAwaited) {
                     outer.currentNested = nested;
-                } else {
-                    outer.waits = OperationTask.removeFrom(outer.waits, new Wait.OnOperation(nested));
                 }
             }
+            stopWaitingForKey(outer);
             return decision;
         });
         if (admission instanceof Admission.Blocked blocked) {
-            if (blocked.blocker() instanceof Wait.OnKey onKey) {
+            if (blocked.blocker() instanceof Blocker.OnKey onKey) {
                 awaitKey(outer, onKey, nested, isAwaited);
             } else {
                 block(outer, blocked.blocker(), () -> nest(outer, nested, isAwaited));
@@ -668,34 +665,51 @@ final class OperationWalk implements LifecycleEffects {
         }
     }
 
-    private void awaitKey(WalkOperation outer, Wait.OnKey wait, WalkOperation nested, boolean isAwaited) {
-        if (resolveWait(outer, wait) instanceof WaitResolution.Deadlock) {
+    private void awaitKey(WalkOperation outer, Blocker.OnKey wait, WalkOperation nested, boolean isAwaited) {
+        if (isDeadlocked(beginWait(outer, wait))) {
             count("deadlocks");
             exitBody(outer, false);
             return;
         }
-        outer.waits = List.of();
-        outer.waits = OperationTask.addTo(outer.waits, wait);
-        scheduler.registry.queue.addWaiter(wait.key(), outer.root);
-        outer.requestedKey = wait.key();
+        scheduler.registry.queue.update(wait.key(), keyQueue -> keyQueue.waiters.add(nested));
+        outer.stepAwaitingKey = nested;
         pollForKey(outer, wait.key(), nested, isAwaited);
     }
 
-    private WaitResolution resolveWait(WalkOperation blocked, Wait wait) {
-        if (blocked.caller != null) {
-            blocked.caller.awaitedOperation = blocked;
+    private void stopWaitingForKey(WalkOperation outer) {
+        WalkOperation step = outer.stepAwaitingKey;
+        outer.stepAwaitingKey = null;
+        if (step != null) {
+            scheduler.registry.queue.update(step.key, keyQueue -> keyQueue.waiters.remove(step));
         }
-        return new WaitGraph(scheduler.registry.queue, blocked).search(wait);
+    }
+
+    private OperationWait beginWait(WalkOperation blocked, Blocker blocker) {
+        blocked.endWait();
+        List<LeaseOwner> owners = new ArrayList<>(List.of(blocked.thread()));
+        blocked.leaseOwner.addWithOuter(owners);
+        OperationWait wait = new OperationWait(
+                () -> new Moment(now, 0),
+                new ReentrantLock(),
+                scheduler.registry.queue,
+                owners,
+                new OperationWait.Request(blocked.id, blocked, blocker, () -> false, Long.MAX_VALUE));
+        wait.begin(null);
+        blocked.currentWait = wait;
+        return wait;
+    }
+
+    private static boolean isDeadlocked(OperationWait wait) {
+        wait.breakDeadlocks();
+        return wait.aborted.isDone();
     }
 
     /** Polls until the key has been granted to the outer operation. */
     private void pollForKey(WalkOperation outer, String key, WalkOperation nested, boolean isAwaited) {
         schedule(NANOS_PER_MILLI, outer, () -> {
-            if (scheduler.registry.queue.holder(key) == outer.root) {
-                outer.requestedKey = null;
-                outer.waits = List.of();
+            if (scheduler.registry.queue.mayEnter(nested, outer, outer.thread())) {
                 nest(outer, nested, isAwaited);
-            } else if (resolveWait(outer, new Wait.OnKey(key)) instanceof WaitResolution.Deadlock) {
+            } else if (isDeadlocked(beginWait(outer, new Blocker.OnKey(key)))) {
                 count("deadlocks");
                 exitBody(outer, false);
             } else {
@@ -714,21 +728,19 @@ final class OperationWalk implements LifecycleEffects {
             return;
         }
         operation.awaitedOperation = target;
-        block(operation, new Wait.OnOperation(target), () -> await(operation, target));
+        block(operation, new Blocker.OnOperation(target), () -> await(operation, target));
     }
 
     /** Lends the execution slot, waits, or fails with a deadlock. */
-    private void block(WalkOperation operation, Wait wait, Runnable retry) {
-        operation.waits = List.of();
-        WaitResolution resolution = resolveWait(operation, wait);
-        if (resolution instanceof WaitResolution.Deadlock) {
+    private void block(WalkOperation operation, Blocker wait, Runnable retry) {
+        OperationWait begun = beginWait(operation, wait);
+        WalkOperation borrower = (WalkOperation) begun.findBorrower();
+        if (borrower == null && isDeadlocked(begun)) {
             count("deadlocks");
             exitBody(operation, false);
             return;
         }
-        operation.waits = OperationTask.addTo(operation.waits, wait);
-        if (resolution instanceof WaitResolution.Lend lend) {
-            WalkOperation borrower = (WalkOperation) lend.task();
+        if (borrower != null) {
             count("lent");
             borrower.isInLentSlot = true;
             operation.lentTo = borrower;
@@ -792,7 +804,7 @@ final class OperationWalk implements LifecycleEffects {
             perform(outer, step(moment -> lifecycle.onNestedExited(outer, moment, this)));
         } else if (outer.currentNested == operation) {
             outer.currentNested = null;
-            outer.waits = List.of();
+            outer.endWait();
             boolean propagates = operation.outcome != OperationOutcome.SUCCEEDED && random.nextBoolean();
             schedule(0, outer, () -> {
                 if (propagates || outer.isStopped) {

@@ -34,7 +34,7 @@ final class WalkInvariants {
             boolean hasOwnSlot = operation.outer == null && !operation.isInLentSlot && !operation.slotReleased;
             slots += hasOwnSlot ? 1 : 0;
             nonCriticalSlots += hasOwnSlot && !operation.hasCriticalSlot ? 1 : 0;
-            if (operation.key != null && !((WalkOperation) operation.root).keysReleased) {
+            if (operation.key != null && !operation.outermost().keysReleased) {
                 List<WalkOperation> competitors = keys.computeIfAbsent(operation.key, unused -> new ArrayList<>());
                 for (WalkOperation other : competitors) {
                     require(
@@ -119,7 +119,7 @@ final class WalkInvariants {
         for (OperationTask task : walk.scheduler.registry.listUnstarted()) {
             WalkOperation other = (WalkOperation) task;
             boolean isReady = other.state == OperationTask.State.QUEUED
-                    && (other.key == null || walk.scheduler.registry.queue.holder(other.key) == null);
+                    && walk.scheduler.registry.queue.of(other.key).isFree();
             if (isReady) {
                 require(mayComeBefore(granted, other), "%s came before %s", granted, other);
             }
@@ -144,7 +144,7 @@ final class WalkInvariants {
     void checkNoSlotIsIdle() {
         for (OperationTask task : walk.scheduler.registry.listUnstarted()) {
             if (task.state == OperationTask.State.QUEUED
-                    && (task.key == null || walk.scheduler.registry.queue.holder(task.key) == null)
+                    && walk.scheduler.registry.queue.of(task.key).isFree()
                     && countOccupiedSlots(false) < walk.rules.concurrency()
                     && (task.priority == Priority.CRITICAL
                             || countOccupiedSlots(true) < walk.rules.nonCriticalSlots())) {
@@ -327,13 +327,6 @@ final class WalkInvariants {
         }
         require(walk.scheduler.registry.unstartedCount() == 0, "queued operations are left over");
         require(walk.scheduler.occupiedSlots == 0, "a slot was not released");
-        for (int i = 0; i < 3; i++) {
-            require(
-                    walk.scheduler.registry.queue.holder("k" + i) == null,
-                    "k%s is still held by %s",
-                    i,
-                    walk.scheduler.registry.queue.holder("k" + i));
-        }
         require(walk.scheduler.registry.queue.byKey.isEmpty(), "a key was not released");
         require(walk.scheduler.registry.active.isEmpty(), "an id is still in use");
         require(

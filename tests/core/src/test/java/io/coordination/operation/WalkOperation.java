@@ -1,5 +1,6 @@
 package io.coordination.operation;
 
+import io.coordination.lock.internal.LeaseOwner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,8 @@ final class WalkOperation extends OperationTask {
         /** Blocks until the walk stops injecting faults. */
         record Hang() implements Action {}
     }
+
+    private final LeaseOwner ownThread = new LeaseOwner();
 
     final boolean respondsToStop;
     final Priority requestedPriority;
@@ -91,7 +94,10 @@ final class WalkOperation extends OperationTask {
     WalkOperation awaitedOperation;
 
     @Nullable
-    String requestedKey;
+    WalkOperation stepAwaitingKey;
+
+    @Nullable
+    OperationWait currentWait;
 
     @Nullable
     WalkOperation currentNested;
@@ -132,19 +138,15 @@ final class WalkOperation extends OperationTask {
         return hasRollback ? operation.withRollback(context -> {}) : operation;
     }
 
-    /** Returns a copy without the key, for a caller whose transaction already holds the key. */
-    WalkOperation withoutKey() {
-        WalkOperation copy = new WalkOperation(
-                id,
-                null,
-                operation.dependencies(),
-                options,
-                operation.rollback() != null,
-                respondsToStop,
-                boundToThread,
-                submittedAt);
-        copy.attempts = attempts;
-        return copy;
+    /** The operations of a transaction share its thread. Any other has one of its own. */
+    LeaseOwner thread() {
+        return transactionThread == null ? ownThread : transactionThread;
+    }
+
+    void endWait() {
+        if (currentWait != null) {
+            currentWait.close();
+        }
     }
 
     boolean hasSucceeded() {

@@ -10,11 +10,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.read.ListAppender;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,56 +50,16 @@ class WarningTests {
         log.detachAppender(logAppender);
     }
 
+    /** An executor of another test may still log a summary of its errors. */
+    private List<ILoggingEvent> warnings() {
+        return logAppender.list.stream()
+                .filter(event -> event.getLevel() == Level.WARN)
+                .toList();
+    }
+
     private ILoggingEvent singleWarning() {
-        assertThat(nonSlotWarnings()).hasSize(1);
-        return nonSlotWarnings().get(0);
-    }
-
-    private List<ILoggingEvent> nonSlotWarnings() {
-        return logAppender.list.stream()
-                .filter(warning -> !slotWarnings().contains(warning.getFormattedMessage()))
-                .toList();
-    }
-
-    private List<String> slotWarnings() {
-        return logAppender.list.stream()
-                .map(ILoggingEvent::getFormattedMessage)
-                .filter(text -> text.contains("coordination.operations.concurrency"))
-                .toList();
-    }
-
-    /** Queues an operation behind one with the key "anna", and lets it wait for the given time. */
-    private void queueBehindBlockingOperation(String key, Duration waitTime) throws Exception {
-        CountDownLatch release = new CountDownLatch(1);
-        fixture.submitAndAwaitEntry(Operation.of("first", context -> {
-                    fixture.signalEntry();
-                    release.await();
-                    return "done";
-                })
-                .withKey("anna")
-                .withTimeout(null));
-        OperationHandle<Boolean> second =
-                fixture.executor.submit(fixture.loggingOperation("second").withKey(key));
-        fixture.time.advance(waitTime);
-        release.countDown();
-        OperationsUnderTest.awaitReport(second);
-    }
-
-    @Test
-    void longWaitsForSlotAreReportedOnce() throws Exception {
-        queueBehindBlockingOperation("bob", SECOND);
-        queueBehindBlockingOperation("carl", SECOND);
-
-        assertThat(slotWarnings()).singleElement().asString().contains("runs 1 at a time");
-    }
-
-    @Test
-    void shortSlotWaitsAndLongKeyWaitsAreNotReported() throws Exception {
-        queueBehindBlockingOperation("bob", SECOND.dividedBy(2));
-        queueBehindBlockingOperation("carl", SECOND.dividedBy(2));
-        queueBehindBlockingOperation("anna", SECOND.multipliedBy(10));
-
-        assertThat(slotWarnings()).isEmpty();
+        assertThat(warnings()).hasSize(1);
+        return warnings().getFirst();
     }
 
     private static boolean stackContains(ILoggingEvent warning, String method) {

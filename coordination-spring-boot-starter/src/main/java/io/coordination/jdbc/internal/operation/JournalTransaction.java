@@ -1,20 +1,16 @@
 package io.coordination.jdbc.internal.operation;
 
-import io.coordination.jdbc.internal.connection.PoolState;
 import io.coordination.jdbc.internal.connection.Session;
 import io.coordination.jdbc.internal.dialect.Sql;
 import io.coordination.jdbc.internal.dialect.SqlErrors;
 import io.coordination.jdbc.internal.transaction.CallersTransaction;
 import io.coordination.jdbc.internal.transaction.LastStatements;
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
-import io.coordination.jdbc.internal.transaction.TransactionConnection;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.journal.End;
 import io.coordination.journal.Journal;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** The calling thread's transaction, as seen by the journal. */
@@ -44,13 +40,6 @@ public record JournalTransaction(
     @Override
     public boolean canWrite() {
         return isOnDataSource && !transaction.isAborted() && statements.runInside(reachesJournal::test);
-    }
-
-    @Override
-    public BooleanSupplier poolStarvationCheck() {
-        TransactionConnection connection = transaction.connection();
-        DataSource own = connection == null ? null : connection.dataSource();
-        return PoolState.starvationCheck(own == null ? statements.dataSource() : own);
     }
 
     @Override

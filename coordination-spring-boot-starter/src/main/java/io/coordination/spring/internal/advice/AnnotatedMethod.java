@@ -70,7 +70,7 @@ public record AnnotatedMethod(
     private AnnotatedMethod withLocks(List<DeclaredLock> locks) {
         LockedMethod remaining = lock == null || locks.isEmpty()
                 ? null
-                : new LockedMethod(lock.method(), locks, lock.returnType(), lock.lockManager(), lock.onNothingToLock());
+                : new LockedMethod(lock.method(), locks, lock.returnType(), lock.lockManager(), lock.use());
         return new AnnotatedMethod(
                 remaining, operation == null ? null : operation.withLock(remaining), leader, job, declaration);
     }

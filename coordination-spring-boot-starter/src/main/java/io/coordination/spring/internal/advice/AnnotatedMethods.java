@@ -48,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodClassKey;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Parses annotated methods. All of them are parsed at startup to report every problem, and each is parsed again on its
@@ -132,28 +133,14 @@ public final class AnnotatedMethods implements JobFinder {
             throw new InvalidAnnotationException(
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
-        return annotated.applyConditions(applying -> toCall(applying, method, targetClass));
+        return annotated.applyConditions(applying -> toCall(applying, method));
     }
 
-    private MethodCall toCall(AnnotatedMethod annotated, Method method, Class<?> targetClass) {
+    private MethodCall toCall(AnnotatedMethod annotated, Method method) {
         if (Signatures.isCoroutine(method)) {
             return CoroutineCall.of(method, annotated);
         }
-        MethodCall call =
-                warnIfOnlyLocked(method, annotated, checkArguments(annotated.lock(), annotated.call(transaction)));
-        Supplier<Runnable> aroundCall = annotated.isFenced() || annotated.leader() != null
-                ? fencing.get().aroundCalls(method, targetClass)
-                : null;
-        return aroundCall == null
-                ? call
-                : current -> {
-                    Runnable afterCall = aroundCall.get();
-                    try {
-                        return call.run(current);
-                    } finally {
-                        afterCall.run();
-                    }
-                };
+        return warnIfOnlyLocked(method, annotated, checkArguments(annotated.lock(), annotated.call(transaction)));
     }
 
     void findArgumentCheck() {
@@ -235,15 +222,15 @@ public final class AnnotatedMethods implements JobFinder {
         if (violation != null) {
             problems.add(violation + ".");
         }
+        var described = SingletonSupplier.of(() -> fencing.get().describeUse(method, targetClass));
+        // A coroutine and a publisher take no part in the transaction of their thread
+        boolean isBlocking = !Signatures.isCoroutine(method)
+                && !ReturnType.of(method, targetClass).isPublisher();
+        Supplier<@Nullable Object> use = () -> isBlocking ? described.obtain().get() : null;
         var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LockedMethod lock = lockAnnotations.isEmpty()
                 ? null
-                : LockedMethod.read(
-                        lockAnnotations,
-                        lockAttributes,
-                        configuredLocks,
-                        locks,
-                        () -> fencing.get().onNothingToLock());
+                : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks, use);
         JobMethod job = lock == null ? null : JobMethod.read(lock, lockAttributes, scheduledCalls);
         if (job != null) {
             jobFound = true;
@@ -253,7 +240,8 @@ public final class AnnotatedMethods implements JobFinder {
                 ? null
                 : OperationMethod.read(operationAnnotation, operationAttributes, lock, durableMethods, executor);
         var leaderAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, leaderAttributes, coordinator);
+        LeaderMethod leader =
+                leaderOnly == null ? null : LeaderMethod.read(leaderOnly, leaderAttributes, coordinator, use);
 
         boolean hasMultipleAnnotations = Stream.of(lock, operationAnnotation, leaderOnly)
                         .filter(Objects::nonNull)

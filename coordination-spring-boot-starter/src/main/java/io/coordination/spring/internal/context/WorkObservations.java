@@ -1,6 +1,6 @@
 package io.coordination.spring.internal.context;
 
-import io.coordination.lock.internal.WaitTracer;
+import io.coordination.lock.internal.LeaseListener;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.work.internal.CallerContext;
@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
  * Observes publishing, listeners, recovered rollbacks and waits for locks. A tracer writes its trace and its baggage
  * into the headers of a {@link SenderContext}, and continues them from a {@link ReceiverContext}. Thread-safe.
  */
-public final class WorkObservations implements WorkContext, WaitTracer, SmartInitializingSingleton {
+public final class WorkObservations implements WorkContext, LeaseListener, SmartInitializingSingleton {
 
     private static final Logger log = LoggerFactory.getLogger(WorkObservations.class);
 
@@ -114,7 +115,7 @@ public final class WorkObservations implements WorkContext, WaitTracer, SmartIni
     }
 
     @Override
-    public WaitTracer.@Nullable Acquisition prepare(String lockName) {
+    public @Nullable Supplier<Consumer<String>> traceWait(String lockName) {
         if (registry.isNoop()) {
             return null;
         }

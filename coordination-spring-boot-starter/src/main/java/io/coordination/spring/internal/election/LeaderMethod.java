@@ -26,13 +26,15 @@ import org.springframework.aop.ProxyMethodInvocation;
  *
  * @param fenced null if the configuration decides
  * @param coordinator the coordinator, looked up on the first call
+ * @param use returns what fencing must know about the current call, or null
  */
 public record LeaderMethod(
         String group,
         Elsewhere elsewhere,
         @Nullable Boolean fenced,
         ReturnType returnType,
-        Supplier<InstanceCoordinator> coordinator) {
+        Supplier<InstanceCoordinator> coordinator,
+        Supplier<@Nullable Object> use) {
 
     private static final String FAILURE_ATTRIBUTE = LeaderMethod.class.getName();
 
@@ -58,8 +60,9 @@ public record LeaderMethod(
 
     /** Returns the lease under which the method runs. */
     public Lease leaseOf(Leadership leadership) {
-        return fenced != null && leadership.lease() instanceof FenceableLease lease
-                ? lease.withFenced(fenced)
+        Object currentUse = use.get();
+        return (fenced != null || currentUse != null) && leadership.lease() instanceof FenceableLease lease
+                ? lease.view(fenced, currentUse)
                 : leadership.lease();
     }
 
@@ -102,7 +105,10 @@ public record LeaderMethod(
 
     /** Reads the annotation. The result must not be used if {@code attributes} reports problems afterwards. */
     public static LeaderMethod read(
-            LeaderOnly annotation, AnnotationAttributes attributes, Supplier<InstanceCoordinator> coordinator) {
+            LeaderOnly annotation,
+            AnnotationAttributes attributes,
+            Supplier<InstanceCoordinator> coordinator,
+            Supplier<@Nullable Object> use) {
         List<String> problems = attributes.problems();
         String group = attributes.text("group", annotation.group());
         ReturnType returnType = ReturnType.of(attributes.method(), attributes.targetClass());
@@ -126,6 +132,7 @@ public record LeaderMethod(
                 annotation.elsewhere(),
                 attributes.readSingleValue("fenced", annotation.fenced()),
                 returnType,
-                coordinator);
+                coordinator,
+                use);
     }
 }

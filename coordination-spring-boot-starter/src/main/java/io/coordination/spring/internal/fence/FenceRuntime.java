@@ -8,7 +8,7 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
 import io.coordination.lock.Lease;
 import io.coordination.lock.internal.FenceableLease;
-import io.coordination.lock.internal.FencingListener;
+import io.coordination.lock.internal.LeaseListener;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.spring.internal.transaction.DeclaredTransactions;
@@ -17,7 +17,6 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,22 +30,20 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 
 /** Fences each transaction that begins under a fenced lease, or in which such a lease is acquired. Thread-safe. */
 public final class FenceRuntime
-        implements FencingListener, MethodFencing, TransactionTracker.Participant, TransactionFence.Problems {
+        implements LeaseListener, MethodFencing, TransactionTracker.Participant, TransactionFence.Problems {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     /** Without a limit, a bulk job that begins a transaction for each of its locks would take quadratic time. */
     private static final int MAX_RETAINED_LEASES = 10;
 
-    /** How the next lease that a transaction's thread acquires is used. */
-    private enum Use {
-        /** It may be released before the commit. */
-        FROM_CODE,
-        /** An annotated method leaves it to the transaction. */
-        UNTIL_COMMIT,
-        /** An annotated method suspends the transaction. */
-        OUTSIDE
-    }
+    /**
+     * Tells that an annotated method acquires a lease within its caller's transaction. It leaves the lease to that
+     * transaction, whereas a lease from code may be released before the commit.
+     *
+     * @param isSuspended whether the method runs outside that transaction
+     */
+    private record MethodUse(ThreadTransaction transaction, boolean isSuspended) {}
 
     public final GrantRaiser grants = new GrantRaiser();
 
@@ -58,7 +55,7 @@ public final class FenceRuntime
     private final WarningLimit warnings = new WarningLimit();
 
     private volatile @Nullable TokenRaiser raiser;
-    private volatile @Nullable ThreadLeases threadLeases;
+    private volatile @Nullable Callers callers;
 
     /**
      * @param retainer keeps a lease until the thread's transaction has ended
@@ -74,13 +71,13 @@ public final class FenceRuntime
     }
 
     @Override
-    public void connect(ThreadLeases leases) {
-        threadLeases = leases;
+    public void connect(Callers ofManager) {
+        callers = ofManager;
     }
 
     /** Empty if the application has defined a lock manager of its own. */
-    Optional<ThreadLeases> threadLeases() {
-        return Optional.ofNullable(threadLeases);
+    Optional<Callers> callers() {
+        return Optional.ofNullable(callers);
     }
 
     TokenRaiser raiser() {
@@ -92,13 +89,9 @@ public final class FenceRuntime
         return known;
     }
 
-    private static AtomicReference<Use> nextUse(ThreadTransaction transaction) {
-        return transaction.attribute(Use.class, unused -> new AtomicReference<>(Use.FROM_CODE));
-    }
-
     @Override
     public void afterBegin(ThreadTransaction transaction) {
-        List<FenceableLease> leases = threadLeases().map(ThreadLeases::list).orElse(List.of());
+        List<FenceableLease> leases = callers().map(Callers::leasesOfThread).orElse(List.of());
         List<FenceableLease> retained = leases.size() <= MAX_RETAINED_LEASES
                 ? List.of()
                 : fenced(leases).stream().filter(FenceableLease::isRetained).toList();
@@ -116,26 +109,22 @@ public final class FenceRuntime
     }
 
     @Override
-    public void beforeWork(List<FenceableLease> leases) {
-        ThreadTransaction transaction = ThreadTransaction.open();
-        if (transaction == null || nextUse(transaction).get() == Use.OUTSIDE) {
+    public void beforeWork(List<FenceableLease> leases, boolean isAsync) {
+        ThreadTransaction transaction = isAsync ? null : ThreadTransaction.open();
+        MethodUse use =
+                leases.getFirst().use() instanceof MethodUse given && given.transaction == transaction ? given : null;
+        if (transaction == null || use != null && use.isSuspended) {
             raise(fenced(leases));
             return;
         }
-        Use use = nextUse(transaction).getAndSet(Use.FROM_CODE);
         fence(transaction, leases, (fence, fenced) -> {
             List<FenceableLease> added = fence.join(fenced);
-            if (use == Use.FROM_CODE) {
+            if (use == null) {
                 fence.expectRelease(added);
             } else {
                 fence.watch();
             }
         });
-    }
-
-    @Override
-    public void beforeAsyncWork(List<FenceableLease> leases) {
-        raise(fenced(leases));
     }
 
     private void raise(List<FenceableLease> fenced) {
@@ -151,9 +140,9 @@ public final class FenceRuntime
 
     /** Called before the starter reads entities again. */
     public void beforeRead(Connection connection) {
-        List<FenceableLease> fenced = fenced(threadLeases()
+        List<FenceableLease> fenced = fenced(callers()
                 .filter(any -> ThreadTransaction.current() == null)
-                .map(ThreadLeases::list)
+                .map(Callers::leasesOfThread)
                 .orElse(List.of()));
         if (!fenced.isEmpty()) {
             raiser().beforeRead(connection, fenced);
@@ -244,29 +233,19 @@ public final class FenceRuntime
         if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
             return "only JDBC and JPA transactions can be fenced, and there is no DataSource.";
         }
-        if (threadLeases().isEmpty()) {
+        if (callers().isEmpty()) {
             return "only the starter's own DistributedLockManager fences transactions.";
         }
         return raiser().database.findObstacle();
     }
 
     @Override
-    public Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
+    public Supplier<@Nullable Object> describeUse(Method method, Class<?> targetClass) {
         TransactionAttribute attribute = transactions.find(method, targetClass);
-        Use use = attribute != null && DeclaredTransactions.suspendsCallers(attribute) ? Use.OUTSIDE : Use.UNTIL_COMMIT;
+        boolean suspends = attribute != null && DeclaredTransactions.suspendsCallers(attribute);
         return () -> {
-            ThreadTransaction callers = ThreadTransaction.open();
-            AtomicReference<Use> next = callers == null ? new AtomicReference<>() : nextUse(callers);
-            next.set(use);
-            return () -> next.set(Use.FROM_CODE);
+            ThreadTransaction ofCaller = ThreadTransaction.open();
+            return ofCaller == null ? null : new MethodUse(ofCaller, suspends);
         };
-    }
-
-    @Override
-    public void onNothingToLock() {
-        ThreadTransaction callers = ThreadTransaction.open();
-        if (callers != null) {
-            nextUse(callers).set(Use.FROM_CODE);
-        }
     }
 }

@@ -31,14 +31,8 @@ public interface MethodFencing {
     /** Adds the reasons why the method cannot be fenced although it asks for that. Called at startup. */
     void validate(FencedMethod method, List<String> problems);
 
-    /**
-     * Returns a callback to run before each call, or null if the method needs none. The callback returns an action
-     * to run after the call.
-     */
-    default @Nullable Supplier<Runnable> aroundCalls(Method method, Class<?> targetClass) {
-        return null;
+    /** Returns what each call of the method must pass with its leases. The supplier runs on the caller's thread. */
+    default Supplier<@Nullable Object> describeUse(Method method, Class<?> targetClass) {
+        return () -> null;
     }
-
-    /** Notes that the current call takes no lock, so that the next lock on this thread comes from code. */
-    default void onNothingToLock() {}
 }

@@ -1,6 +1,6 @@
 package io.coordination.spring.internal.fence;
 
-import io.coordination.lock.internal.FencingListener;
+import io.coordination.lock.internal.LeaseListener;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
 import java.util.function.Supplier;
@@ -13,6 +13,6 @@ public record RequestLeases(Supplier<FenceRuntime> fences) implements ServletReq
 
     @Override
     public void requestDestroyed(ServletRequestEvent event) {
-        fences.get().threadLeases().ifPresent(FencingListener.ThreadLeases::forgetLeasesWithoutFrame);
+        fences.get().callers().ifPresent(LeaseListener.Callers::forgetUnboundLeases);
     }
 }

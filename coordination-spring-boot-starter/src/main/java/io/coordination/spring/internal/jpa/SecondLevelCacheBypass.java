@@ -2,7 +2,9 @@ package io.coordination.spring.internal.jpa;
 
 import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
-import io.coordination.lock.internal.ThreadLockListener;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockedWorkListener;
+import io.coordination.lock.internal.LeaseListener;
 import jakarta.persistence.CacheRetrieveMode;
 import java.util.IdentityHashMap;
 import java.util.Objects;
@@ -19,7 +21,7 @@ import org.springframework.orm.jpa.JpaVendorAdapter;
  * caches may not know what the previous holder has written. Writes still update those caches. Thread-safe.
  */
 public final class SecondLevelCacheBypass
-        implements ThreadLockListener, TransactionTracker.Participant, SmartInitializingSingleton {
+        implements LockedWorkListener, LeaseListener, TransactionTracker.Participant, SmartInitializingSingleton {
 
     /** Some versions of {@code find} read this property instead of the session's mode. */
     private static final String RETRIEVE_MODE = "jakarta.persistence.cache.retrieveMode";
@@ -42,9 +44,9 @@ public final class SecondLevelCacheBypass
     }
 
     @Override
-    public void connect(BooleanSupplier ofManager) {
+    public void connect(Callers callers) {
         BooleanSupplier ofOthers = isUnderLock;
-        isUnderLock = () -> ofManager.getAsBoolean() || ofOthers.getAsBoolean();
+        isUnderLock = () -> callers.isThreadUnderLock() || ofOthers.getAsBoolean();
     }
 
     /** Outside a transaction, Spring opens a session for each query, and tells only the vendor adapter. */
@@ -66,11 +68,17 @@ public final class SecondLevelCacheBypass
 
     @Override
     public void afterBegin(ThreadTransaction transaction) {
-        onChange();
+        onThreadChanged();
+    }
+
+    /** As a work listener, this bean also reaches a lock manager that the application builds. */
+    @Override
+    public void beforeWork(Lease lease) {
+        onThreadChanged();
     }
 
     @Override
-    public void onChange() {
+    public void onThreadChanged() {
         if (isUnderLock.getAsBoolean()) {
             PersistenceContextRefresher.sessions().forEach(this::bypass);
             return;

@@ -38,14 +38,14 @@ import org.springframework.scheduling.annotation.Scheduled;
  *
  * @param method the method of the target class
  * @param lockManager the lock manager, looked up at the first call
- * @param onNothingToLock runs before a call whose keys are all empty collections
+ * @param use returns what fencing must know about the current call, or null
  */
 public record LockedMethod(
         Method method,
         List<DeclaredLock> declaredLocks,
         ReturnType returnType,
         Supplier<DistributedLockManager> lockManager,
-        Runnable onNothingToLock) {
+        Supplier<@Nullable Object> use) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -54,11 +54,12 @@ public record LockedMethod(
      * the minimum holds of the failed attempt, if they would make it skip.
      */
     public @Nullable LockSet beginAttempt(MethodInvocation invocation) {
-        LockSet locks = resolveLocks(invocation);
-        if (locks == null) {
-            onNothingToLock.run();
+        LockSet resolved = resolveLocks(invocation);
+        if (resolved == null) {
             return null;
         }
+        Object currentUse = use.get();
+        LockSet locks = currentUse == null ? resolved : resolved.withOptions(options -> options.withUse(currentUse));
         FailedAttempt retried = FailedAttempt.beginNext(invocation, locks);
         return retried == null || !locks.waitAtMost().isZero()
                 ? locks
@@ -181,13 +182,13 @@ public record LockedMethod(
             AnnotationAttributes attributes,
             ConfiguredLocks configuredLocks,
             Supplier<DistributedLockManager> lockManager,
-            Runnable onNothingToLock) {
+            Supplier<@Nullable Object> use) {
         Method method = attributes.method();
         List<DeclaredLock> declaredLocks = annotations.stream()
                 .map(annotation -> DeclaredLock.read(annotation, attributes, configuredLocks))
                 .toList();
         LockedMethod lockedMethod = new LockedMethod(
-                method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager, onNothingToLock);
+                method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager, use);
         lockedMethod.checkPolicies(attributes.problems());
         return lockedMethod;
     }

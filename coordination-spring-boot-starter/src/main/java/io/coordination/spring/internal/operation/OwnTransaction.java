@@ -5,8 +5,7 @@ import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome.Status;
 import io.coordination.journal.DurableOperations;
 import io.coordination.operation.InterceptedCall;
-import io.coordination.operation.internal.CommittingCall;
-import io.coordination.operation.internal.CommittingCall.Commit;
+import io.coordination.operation.InterceptedCall.Commit;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.annotation.ReturnType;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,7 @@ import org.springframework.transaction.TransactionStatus;
  *
  * @param status the method's part of the transaction: all of it, a savepoint, or a share in that of its caller
  */
-public record OwnTransaction(CommittingCall call, ThreadTransaction transaction, TransactionStatus status) {
+public record OwnTransaction(InterceptedCall call, ThreadTransaction transaction, TransactionStatus status) {
 
     /** The attribute of an invocation that has the {@link InterceptedCall} of its operation. */
     static final String CALL = "io.coordination.operation.call";
@@ -51,7 +50,7 @@ public record OwnTransaction(CommittingCall call, ThreadTransaction transaction,
 
     /** Returns null unless the method has begun or joined a transaction that is open. */
     private static @Nullable OwnTransaction find(MethodInvocation invocation) {
-        if (!(((ProxyMethodInvocation) invocation).getUserAttribute(CALL) instanceof CommittingCall call)) {
+        if (!(((ProxyMethodInvocation) invocation).getUserAttribute(CALL) instanceof InterceptedCall call)) {
             return null;
         }
         ThreadTransaction transaction = ThreadTransaction.open();
@@ -68,7 +67,7 @@ public record OwnTransaction(CommittingCall call, ThreadTransaction transaction,
             rollBackUnless(() -> call.tryBeginCommit(stage.join(), null));
         } else {
             // The stage outlives the transaction, and may still time out
-            rollBackUnless(() -> !call.context().isCancelled());
+            rollBackUnless(() -> !call.isCancelled());
         }
         if (status.isNewTransaction() || status.hasSavepoint()) {
             reportEnd();
@@ -88,7 +87,7 @@ public record OwnTransaction(CommittingCall call, ThreadTransaction transaction,
             rollBackUnless(() -> call.tryBeginCommit(null, failure));
             reportEnd();
         } else {
-            rollBackUnless(() -> !call.context().isCancelled());
+            rollBackUnless(() -> !call.isCancelled());
         }
     }
 
@@ -117,7 +116,7 @@ public record OwnTransaction(CommittingCall call, ThreadTransaction transaction,
             call.onCommitEnded(Commit.UNKNOWN);
             log.warn(
                     "The database has not answered the commit of the operation {}, which may have happened. The operation fails, but is neither undone nor retried. Make it durable to have the outcome looked up.",
-                    call.id());
+                    call.peekId());
         }
     }
 

@@ -2,7 +2,6 @@ package io.coordination.spring.internal.operation;
 
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
-import io.coordination.operation.internal.CommittingCall;
 import java.util.concurrent.CancellationException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -25,7 +24,7 @@ final class ReactiveCommit {
 
     private static void begin(ContextView context) {
         OperationContext operation = context.getOrDefault(OperationContext.class, null);
-        if (InterceptedCall.of(operation) instanceof CommittingCall call && !call.tryBeginCommit(null, null)) {
+        if (operation instanceof InterceptedCall call && !call.tryBeginCommit(null, null)) {
             throw new CancellationException(
                     "The operation " + call.operation().name() + " was cancelled before its commit.");
         }

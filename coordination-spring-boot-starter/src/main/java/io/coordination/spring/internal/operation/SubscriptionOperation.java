@@ -11,7 +11,6 @@ import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationContext;
 import io.coordination.operation.OperationHandle;
-import io.coordination.operation.internal.CommittingCall;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.internal.annotation.Publishers;
 import io.coordination.spring.internal.lock.LeaseContext;
@@ -177,11 +176,10 @@ public final class SubscriptionOperation {
 
     /** Ends a body whose work was cancelled. That may not stop a commit, whose outcome is then unknown. */
     public void abandon(OperationContext operation, CompletableFuture<?> body) {
-        if (InterceptedCall.of(operation) instanceof CommittingCall commit
-                && commit.commitState() == CommittingCall.Commit.RUNNING) {
+        if (operation instanceof InterceptedCall commit && commit.commitState() == InterceptedCall.Commit.RUNNING) {
             // Such an operation cannot be cancelled, but its transaction must not go on without the lock
             refuseCommit.run();
-            commit.onCommitEnded(CommittingCall.Commit.UNKNOWN);
+            commit.onCommitEnded(InterceptedCall.Commit.UNKNOWN);
             log.warn(
                     "The caller of the operation {} has cancelled it during its commit, which may have happened. The operation is not undone.",
                     operation.id());

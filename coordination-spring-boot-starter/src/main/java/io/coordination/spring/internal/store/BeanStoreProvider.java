@@ -6,8 +6,8 @@ import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.Registry;
 import io.coordination.job.JobStore;
 import io.coordination.lock.BlockingLeaseStore;
-import io.coordination.lock.PolledLeaseStore;
 import io.coordination.lock.WakeUps;
+import io.coordination.lock.internal.FreeLockPolling;
 import io.coordination.state.SharedStateStore;
 import io.coordination.store.StoreDiscovery;
 import io.coordination.store.StoreProvider;
@@ -45,7 +45,11 @@ public record BeanStoreProvider<R extends Registry & NodeIdReservations>(
 
     @Override
     public BlockingLeaseStore leases() {
-        return lookUp(PolledLeaseStore.class);
+        return polling().store;
+    }
+
+    public FreeLockPolling polling() {
+        return lookUp(FreeLockPolling.class);
     }
 
     @Override

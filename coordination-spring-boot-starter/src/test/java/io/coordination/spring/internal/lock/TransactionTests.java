@@ -2,13 +2,11 @@ package io.coordination.spring.internal.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.coordination.annotation.WithLock;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseLostException;
-import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,24 +29,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 public class TransactionTests {
 
     private static final Resource SALE = Resource.named("sale");
-
-    @Test
-    void nextHolderSeesWhatWasCommittedUnderLock() {
-        LockContext.withDatabaseAnd(TransactionAdviceFirstConfiguration.class, SalesService.class)
-                .run(app -> {
-                    SalesService sales = prepareSales(app);
-                    DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-                    CompletableFuture<?>[] next = new CompletableFuture<?>[1];
-                    sales.sell(() -> {
-                        next[0] = CompletableFuture.supplyAsync(sales::countSalesUnderLock);
-                        await().until(() -> locks.locks().stream()
-                                        .mapToInt(LockStatus::waiting)
-                                        .sum()
-                                == 1);
-                    });
-                    assertThat(next[0].join()).isEqualTo(1);
-                });
-    }
 
     @Test
     void lockEnclosesTheTransaction() {
@@ -133,22 +113,6 @@ public class TransactionTests {
     }
 
     @Test
-    void lockIsReleasedWhenOuterTransactionRollsBack() {
-        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
-            SalesService sales = prepareSales(app);
-            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
-            DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            transactionTemplate(app).executeWithoutResult(status -> {
-                sales.sell(() -> {});
-                status.setRollbackOnly();
-            });
-            assertThat(locks.locks()).isEmpty();
-            assertThat(locks.current()).isEmpty();
-            assertThat(sales.countSales()).isZero();
-        });
-    }
-
-    @Test
     void outerTransactionWithLostLeaseIsNotCommitted() {
         LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
             SalesService sales = prepareSales(app);
@@ -172,12 +136,11 @@ public class TransactionTests {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<String> work = new CompletableFuture<>();
             CompletableFuture<String> result = transactionTemplate(app).execute(status -> {
-                CompletableFuture<String> pending = sales.sellAsync(work);
                 CompletableFuture<String> alreadyCompleted =
                         sales.sellAsync(CompletableFuture.completedFuture("quick"));
                 assertThat(alreadyCompleted).isCompletedWithValue("quick");
                 assertThat(locks.locks()).hasSize(1);
-                return pending;
+                return sales.sellAsync(work);
             });
             assertThat(locks.locks()).hasSize(1);
             work.complete("done");
@@ -257,11 +220,6 @@ public class TransactionTests {
         public void sellWithShortLease(Runnable callback) {
             insertSale();
             callback.run();
-        }
-
-        @WithLock("sale")
-        public Integer countSalesUnderLock() {
-            return countSales();
         }
 
         @WithLock("sale")

@@ -1,19 +1,21 @@
-package io.coordination.lock;
+package io.coordination.lock.internal;
 
-import io.coordination.Internal;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.BlockingLeaseStore;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.Resource;
+import io.coordination.lock.SharedWakeUps;
+import io.coordination.lock.Ticket;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
 import io.coordination.runtime.Workers;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -21,13 +23,10 @@ import org.slf4j.Logger;
  * arrive. It polls every 10 to 100 ms while they may be missing, for example behind a connection pooler, without
  * permission to use a channel, or with a store that sends none.
  *
- * <p>Threading, blocking and failure behavior are those of the underlying store. A failed poll is retried a second
+ * <p>Thread-safe. A failed poll is retried a second
  * later.
- *
- * @hidden
  */
-@Internal
-public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable {
+public final class FreeLockPolling implements AutoCloseable {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
@@ -43,7 +42,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
      */
     private static final Duration FALLBACK_WAIT = Duration.ofSeconds(5);
 
-    private final BlockingLeaseStore store;
+    public final BlockingLeaseStore store;
     private final Look freeLockQuery;
     private final SharedWakeUps wakeUps;
     private final SerialTask polling;
@@ -60,8 +59,6 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     /**
      * A query that polls the store for free locks.
-     *
-     * @hidden
      */
     @FunctionalInterface
     public interface Look {
@@ -71,10 +68,10 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     }
 
     /**
-     * Creates a store that finds free locks with the given query and notifies the listeners of {@code wakeUps}. The
+     * Finds free locks with the given query and notifies the listeners of {@code wakeUps}. The
      * scheduler and the time source must use the same clock.
      */
-    public PolledLeaseStore(
+    public FreeLockPolling(
             BlockingLeaseStore store,
             Look freeLockQuery,
             SharedWakeUps wakeUps,
@@ -89,12 +86,8 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
                 new SerialTask("Polling for free locks", this::pollIfDue, Workers.onDemand(name), time, scheduler);
     }
 
-    @Override
-    public AcquireAnswer acquire(LeaseRequest request) throws Exception {
-        return track(request, store.acquire(request));
-    }
-
-    private AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
+    /** Follows the answers of the store. Returns the answer for the lock manager. */
+    public AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
             refusedAt = time.nanos();
             hasPollFailed = false;
@@ -114,36 +107,8 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
                 : answer;
     }
 
-    @Override
-    public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws Exception {
-        return store.reacquire(released, request);
-    }
-
-    @Override
-    public RenewAnswer renew(LeaseRequest request) throws Exception {
-        return store.renew(request);
-    }
-
-    @Override
-    public void release(Resource resource, Ticket ticket) throws Exception {
+    public void forget(Resource resource, Ticket ticket) {
         awaited.remove(resource, ticket);
-        store.release(resource, ticket);
-    }
-
-    @Override
-    public @Nullable String warning() throws Exception {
-        return store.warning();
-    }
-
-    @Override
-    public @Nullable String bottleneck() {
-        return store.bottleneck();
-    }
-
-    @Override
-    public @Nullable LeaseBatches batches() {
-        LeaseBatches batches = store.batches();
-        return batches == null ? null : new TrackingBatches(batches);
     }
 
     @Override
@@ -189,41 +154,6 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         } catch (Exception e) {
             hasPollFailed = true;
             log.debug("Polling for free locks failed; retrying in one second", e);
-        }
-    }
-
-    private final class TrackingBatches implements LeaseBatches {
-
-        private final LeaseBatches batches;
-
-        TrackingBatches(LeaseBatches batches) {
-            this.batches = batches;
-        }
-
-        @Override
-        public boolean isAsynchronous() {
-            return batches.isAsynchronous();
-        }
-
-        @Override
-        public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) throws Exception {
-            List<CompletableFuture<AcquireAnswer>> answers = batches.acquire(requests);
-            List<CompletableFuture<AcquireAnswer>> tracked = new ArrayList<>();
-            for (LeaseRequest request : requests) {
-                tracked.add(answers.get(tracked.size()).thenApply(answer -> track(request, answer)));
-            }
-            return tracked;
-        }
-
-        @Override
-        public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) throws Exception {
-            return batches.renew(requests);
-        }
-
-        @Override
-        public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) throws Exception {
-            releases.forEach(release -> awaited.remove(release.resource(), release.ticket()));
-            return batches.release(releases);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class ThreadFramesTests {
+class ThreadHoldsTests {
     private record OpenFrame(Lease lease, LeaseFrame frame) {}
 
     @Test
