@@ -68,7 +68,7 @@ final class Interpreter {
             Object result = Methods.call(
                     shop.bean(Methods.class),
                     declaration,
-                    new Methods.Request(id, lockKey(call.key()), dependencies),
+                    new Methods.Request(id, lockKey(call.key()), List.of(lockKey(call.key())), dependencies),
                     new Methods.Code(this::runMethod, rollback));
             if (result instanceof CompletableFuture<?> returned) {
                 if (call.completion() == Completion.FAILS_LATER) {

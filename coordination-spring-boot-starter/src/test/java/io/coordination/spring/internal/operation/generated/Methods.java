@@ -2,6 +2,7 @@ package io.coordination.spring.internal.operation.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coordination.annotation.WithLock;
 import io.coordination.spring.internal.operation.generated.Declaration.Feature;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.FileSystemUtils;
+import reactor.core.publisher.Mono;
 
 /** The bean that programs call. Its generated subclass has a method for each {@link Declaration}. */
 public class Methods {
@@ -29,8 +31,12 @@ public class Methods {
 
     static final Class<? extends Methods> TYPE = generate();
 
+    private volatile LongConsumer otherRollback = _ -> {
+        throw new IllegalStateException("The rollback is late.");
+    };
+
     /** The argument of each method. */
-    public record Request(long id, String key, List<String> dependencies) {}
+    public record Request(long id, String key, List<String> locks, List<String> dependencies) {}
 
     record Code(Callable<?> body, LongConsumer rollback) {}
 
@@ -56,11 +62,19 @@ public class Methods {
         return (T) Objects.requireNonNull(CODE.get(request.id())).body().call();
     }
 
+    public void undoCallsOfOtherProcesses(LongConsumer rollback) {
+        otherRollback = rollback;
+    }
+
     @Transactional
     public void undo(Request request) {
-        Objects.requireNonNull(CODE.get(request.id()), "The rollback is late.")
-                .rollback()
-                .accept(request.id());
+        Code code = CODE.get(request.id());
+        (code == null ? otherRollback : code.rollback()).accept(request.id());
+    }
+
+    @WithLock(name = LOCK, key = "#p0")
+    public Mono<?> mono(String key, Runnable work) {
+        return Mono.fromRunnable(work);
     }
 
     private static Class<? extends Methods> generate() {
@@ -103,7 +117,7 @@ public class Methods {
             default -> "@Transactional(propagation = Propagation." + declaration.transaction() + ")";
         };
         return (declaration.has(Feature.OPERATION) ? operation : "")
-                + (declaration.has(Feature.LOCK) ? "@WithLock(name = LOCK, key = \"#p0.key\")" : "")
+                + (declaration.has(Feature.LOCK) ? "@WithLock(name = LOCK, key = \"#p0.locks\")" : "")
                 + transaction
                 + " public %s %s(Request request) throws Exception { return runBody(request); }"
                         .formatted(
