@@ -58,7 +58,16 @@ final class AttemptLocks {
 
     /** Runs a rollback under the retained locks. May be called on any thread. */
     void runWithLocks(Callable<?> rollback) throws Exception {
-        RollbackRunner.runWithLeases(retainedLeases, rollback);
+        // The rollback has its own lease on these, which replaces a retained one that is lost
+        Set<Resource> own = manager.current()
+                .filter(lease -> lease.state() != LeaseState.LOST)
+                .map(lease -> lease.byResource().keySet())
+                .orElse(Set.of());
+        RollbackRunner.runWithLeases(
+                retainedLeases.stream()
+                        .filter(lease -> lease.state() != LeaseState.LOST || !own.contains(lease.resource()))
+                        .toList(),
+                rollback);
     }
 
     void release() {

@@ -45,7 +45,7 @@ final class Takeover {
 
     record Closed() implements Outcome {}
 
-    /** @param neededLocks all locks of the attempt if one of them is busy, and otherwise none */
+    /** @param neededLocks all locks of the attempt if it or one of them is busy, and otherwise none */
     record StillOpen(String problem, Set<Resource> neededLocks) implements Outcome {
 
         StillOpen(String problem) {
@@ -133,7 +133,10 @@ final class Takeover {
             if (!attempt.isOpen()) {
                 continue;
             }
-            Outcome outcome = isInactive ? undoForLockHolder(attempt, heldLeases) : BUSY;
+            // An active attempt may itself wait for these locks, to undo a step that is not durable
+            Outcome outcome = isInactive
+                    ? undoForLockHolder(attempt, heldLeases)
+                    : new StillOpen(BUSY.problem(), attempt.locks());
             if (outcome instanceof StillOpen open && context.readAttempt(id).isOpen()) {
                 return new UnfinishedAttempt(attempt.root().intent().operationId(), open.problem(), open.neededLocks());
             }
