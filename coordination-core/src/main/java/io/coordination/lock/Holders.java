@@ -139,7 +139,8 @@ final class Holders {
             boolean isAdmitted = entry.holds.stream().anyMatch(caller::isAdmittedBy);
             // Work without a thread is in no transaction, so it also waits for one that keeps an earlier handle
             isDecided |= isAdmitted && caller.isBlocking();
-            if (isDecided && caller.operation() == null) {
+            // Work can still run below an admitting handle only in the thread's own lease
+            if (isDecided && (caller.operation() == null || !caller.isBound())) {
                 break;
             }
             if (!isDecided && !isAdmitted && entry.excludes(caller) || entry.runsBeside(caller)) {

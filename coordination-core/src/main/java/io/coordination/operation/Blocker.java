@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What a thread waits for in an executor. */
+/** The operation or the key that blocks a thread in an executor. */
 sealed interface Blocker {
 
     record OnOperation(OperationTask task) implements Blocker {}

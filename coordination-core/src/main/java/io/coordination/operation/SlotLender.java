@@ -112,7 +112,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
                     if (isSearchDue) {
                         wait.breakDeadlocks();
                     }
-                    // What an operation needs changes as others start and end, whereas a key only gets a new holder
+                    // Search again for an operation, because its blockers change as other operations start and end
                     isSearchDue = blocker instanceof Blocker.OnOperation;
                     stepLock.awaitProgressSince(progress, remaining);
                 }

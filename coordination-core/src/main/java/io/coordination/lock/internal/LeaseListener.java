@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Takes part in the acquisitions of one lock manager. Fencing, the journal, caches and tracing use this. */
 public interface LeaseListener {
 
-    /** What the manager has recorded of holders and waiters. */
+    /** Lets a listener read the leases that the calling thread holds in the manager. */
     interface Callers {
 
         /** Returns the leases that a new transaction of the calling thread runs under, one for each resource. */
