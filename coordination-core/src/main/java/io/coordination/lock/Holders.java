@@ -5,6 +5,7 @@ import io.coordination.lock.internal.LeaseOwner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
@@ -16,20 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Holders {
 
-    /**
-     * @param step the operation for which the handle was entered, or null
-     * @param isTurn whether it was entered, and is neither the grant's first handle nor a copy
-     */
-    private record Entry(List<Hold> holds, @Nullable LeaseOwner step, boolean isTurn) {
+    /** @param step the operation for which the handle was entered, or null */
+    private record Entry(List<Hold> holds, @Nullable LeaseOwner step) {
 
         /** Whether this is asynchronous work, beside which no operation may work even in the thread's own lease. */
         boolean runsBeside(Caller caller) {
-            return isTurn
-                    && caller.operation() != null
-                    && holds.stream()
-                            .allMatch(hold -> hold.is(Hold.Kind.BOUND)
-                                    && !(hold instanceof LeaseFrame)
-                                    && !caller.owners().contains(hold.owner));
+            return holds.stream()
+                    .allMatch(hold -> hold.is(Hold.Kind.BOUND)
+                            && !(hold instanceof LeaseFrame)
+                            && !caller.owners().contains(hold.owner));
         }
 
         /** A thread enters its own lease at once, except that the steps of its saga still take turns. */
@@ -41,8 +37,11 @@ final class Holders {
 
     private final SequencedMap<Lease, Entry> byHandle = new LinkedHashMap<>(2);
 
+    /** The entered handles whose work may still be running. */
+    private final Map<Lease, Entry> turns = new LinkedHashMap<>(2);
+
     synchronized void openFirst(Lease handle) {
-        byHandle.put(handle, new Entry(new ArrayList<>(), null, false));
+        byHandle.put(handle, new Entry(new ArrayList<>(), null));
     }
 
     /** Opens another handle for the work of the source, which hides no later one. Returns false if all are closed. */
@@ -62,7 +61,8 @@ final class Holders {
     synchronized boolean tryEnter(Caller caller, Lease handle) {
         boolean mayEnter = !byHandle.isEmpty() && findBlocking(caller).isEmpty();
         if (mayEnter) {
-            byHandle.put(handle, new Entry(new ArrayList<>(), caller.operation(), true));
+            turns.put(handle, new Entry(new ArrayList<>(), caller.operation()));
+            byHandle.put(handle, turns.get(handle));
         }
         return mayEnter;
     }
@@ -71,6 +71,7 @@ final class Holders {
     synchronized boolean close(Lease handle) {
         end(handle, hold -> !(hold instanceof LeaseFrame));
         byHandle.remove(handle);
+        turns.remove(handle);
         return byHandle.isEmpty();
     }
 
@@ -134,18 +135,19 @@ final class Holders {
     /** Returns the handles that must be closed, or left to their keeper, before the caller may enter. */
     private List<Entry> findBlocking(Caller caller) {
         List<Entry> blocking = new ArrayList<>(0);
-        boolean isDecided = false;
         for (Entry entry : byHandle.sequencedValues().reversed()) {
-            boolean isAdmitted = entry.holds.stream().anyMatch(caller::isAdmittedBy);
-            // Work without a thread is in no transaction, so it also waits for one that keeps an earlier handle
-            isDecided |= isAdmitted && caller.isBlocking();
-            // Work can still run below an admitting handle only in the thread's own lease
-            if (isDecided && (caller.operation() == null || !caller.isBound())) {
+            if (entry.holds.stream().noneMatch(caller::isAdmittedBy)) {
+                if (entry.excludes(caller)) {
+                    blocking.add(entry);
+                }
+            } else if (caller.isBlocking()) {
+                // Work without a thread is in no transaction, so it also waits for one that keeps an earlier handle
                 break;
             }
-            if (!isDecided && !isAdmitted && entry.excludes(caller) || entry.runsBeside(caller)) {
-                blocking.add(entry);
-            }
+        }
+        if (caller.isBound() && caller.operation() != null) {
+            turns.values().removeIf(entry -> entry.holds.stream().anyMatch(hold -> hold.is(Hold.Kind.KEPT)));
+            turns.values().stream().filter(entry -> entry.runsBeside(caller)).forEach(blocking::add);
         }
         return blocking;
     }

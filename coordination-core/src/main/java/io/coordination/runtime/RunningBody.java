@@ -64,10 +64,12 @@ public final class RunningBody {
         return stack;
     }
 
-    /** {@return whether the task has ended or its thread is waiting} May be called from any thread. */
-    public synchronized boolean isIdle() {
-        Thread.State state = thread.getState();
-        return hasEnded || state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+    /** {@return whether the task waits within a method of this name} May be called from any thread. */
+    public synchronized boolean isWaitingIn(String method) {
+        return !hasEnded
+                && thread.getState() != Thread.State.RUNNABLE
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals(method));
     }
 
     /**

@@ -49,7 +49,8 @@ public final class PoolGuard implements AutoCloseable {
 
     private void check(long lastProgress) {
         long current = progress.getAsLong();
-        if (current == lastProgress && rollback.isIdle() && !isClosed) {
+        // A pool does not say who waits for it, but each is entered through this method of DataSource
+        if (current == lastProgress && !WAITS.isEmpty() && rollback.isWaitingIn("getConnection")) {
             String explanation =
                     "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
                             + LogText.of(id)

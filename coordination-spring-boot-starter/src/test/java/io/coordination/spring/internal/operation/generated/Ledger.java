@@ -3,6 +3,7 @@ package io.coordination.spring.internal.operation.generated;
 import io.coordination.spring.internal.transaction.Shop;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -32,7 +33,7 @@ record Ledger(JdbcTemplate jdbc) {
     }
 
     void create() {
-        jdbc.execute("create table fact (kind varchar(10), id bigint)");
+        jdbc.execute("create table fact (entry char(36) primary key, kind varchar(10), id bigint)");
     }
 
     void clear() {
@@ -40,7 +41,7 @@ record Ledger(JdbcTemplate jdbc) {
     }
 
     void add(Fact fact, long id) {
-        jdbc.update("insert into fact values (?, ?)", fact.name(), id);
+        jdbc.update("insert into fact values (?, ?, ?)", UUID.randomUUID().toString(), fact.name(), id);
     }
 
     Set<Long> find(Fact fact) {

@@ -3,6 +3,7 @@ package io.coordination.spring.internal.operation.generated;
 import static io.coordination.spring.internal.operation.generated.ConcurrentProgram.Kind.ALONE;
 import static io.coordination.spring.internal.operation.generated.ConcurrentProgram.Kind.CROWDED;
 import static io.coordination.spring.internal.operation.generated.ConcurrentProgram.Kind.DISORDERED;
+import static io.coordination.spring.internal.operation.generated.ConcurrentProgram.Kind.ORDERED;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.DURABLE;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.FUTURE;
 import static io.coordination.spring.internal.operation.generated.Declaration.Feature.KEY;
@@ -30,6 +31,11 @@ final class RareCallers {
         Step lostLease = new Step.Lease(false, 0, List.of(new Step.Deposit(0, true)));
         Step futures = new Step.Futures(List.of(keyed(0, OPERATION, KEY, FUTURE), keyed(0, OPERATION, KEY, FUTURE)));
         Step durable = locked(List.of(0, 1), OPERATION, DURABLE, LOCK);
+        Step losingStep = new Step.Call(
+                Declaration.of(NONE, OPERATION, DURABLE, LOCK),
+                0,
+                List.of(0),
+                List.of(MEET, new Step.Deposit(0, true)));
         return List.of(
                 program(ALONE, saga(step(0), lostLease)),
                 program(ALONE, transaction(step(0), keyed(0, OPERATION), lostLease)),
@@ -41,6 +47,11 @@ final class RareCallers {
                         saga(new Step.Futures(List.of(
                                 locked(List.of(0), OPERATION, DURABLE, LOCK, FUTURE),
                                 locked(List.of(0), LOCK, FUTURE))))),
+                program(
+                        ORDERED,
+                        new Step.Call(
+                                Declaration.of(NONE, OPERATION, DURABLE), 0, List.of(), List.of(step(0), losingStep)),
+                        transaction(MEET, step(0))),
                 program(DISORDERED, saga(step(0), MEET, step(1)), saga(step(1), MEET, step(0))),
                 program(DISORDERED, transaction(step(1), MEET, step(0)), transaction(step(0), MEET, durable)),
                 program(
