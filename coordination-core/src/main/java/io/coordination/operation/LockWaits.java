@@ -4,7 +4,7 @@ import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -22,7 +22,7 @@ final class LockWaits {
     private final int maxWithoutSlot;
 
     /** The time at which each operation gives up its slot, earliest first. */
-    private final Map<OperationTask, Long> withSlot = new LinkedHashMap<>();
+    private final SequencedMap<OperationTask, Long> withSlot = new LinkedHashMap<>();
 
     private final Set<OperationTask> withoutSlot = new HashSet<>();
 
@@ -43,13 +43,12 @@ final class LockWaits {
     long nextDue() {
         return withSlot.isEmpty() || withoutSlot.size() >= maxWithoutSlot
                 ? Alarm.NEVER
-                : withSlot.values().iterator().next();
+                : withSlot.firstEntry().getValue();
     }
 
     void freeSlots(long now) {
         while (nextDue() <= now) {
-            OperationTask task = withSlot.keySet().iterator().next();
-            withSlot.remove(task);
+            OperationTask task = withSlot.pollFirstEntry().getKey();
             withoutSlot.add(task);
             scheduler.releaseSlot(task);
         }

@@ -24,8 +24,8 @@ public final class LeaseOwner {
 
     private static final ThreadState<LeaseOwner> THREADS = new ThreadState<>(LeaseOwner::new);
 
-    /** The waits for which this owner cannot end.  */
-    private final Set<Wait> waits;
+    /** The waits for which this owner cannot end. */
+    final Set<Wait> waits;
 
     private final AtomicInteger holdCount;
 
@@ -138,10 +138,6 @@ public final class LeaseOwner {
         return ofLock == null
                 ? null
                 : ofLock.reversed().stream().filter(filter).findFirst().orElse(null);
-    }
-
-    void setWaiting(Wait wait, boolean isWaiting) {
-        boolean unused = isWaiting ? waits.add(wait) : waits.remove(wait);
     }
 
     /** Returns the waits of this owner and of those that are nested in it, oldest first. */

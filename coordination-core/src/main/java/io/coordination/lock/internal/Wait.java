@@ -39,13 +39,13 @@ public abstract class Wait implements AutoCloseable {
         if (poolCheck != null) {
             PoolGuard.WAITS.put(this, poolCheck);
         }
-        owners.forEach(owner -> owner.setWaiting(this, true));
+        owners.forEach(owner -> owner.waits.add(this));
     }
 
     @Override
     public final void close() {
         PoolGuard.WAITS.remove(this);
-        owners.forEach(owner -> owner.setWaiting(this, false));
+        owners.forEach(owner -> owner.waits.remove(this));
     }
 
     /**
