@@ -58,16 +58,23 @@ final class AttemptLocks {
 
     /** Runs a rollback under the retained locks. May be called on any thread. */
     void runWithLocks(Callable<?> rollback) throws Exception {
+        RollbackRunner.runWithLeases(findLeasesForRollback(), rollback);
+    }
+
+    /** Whether a rollback on the calling thread would lack the lock of a caller, which it cannot take again. */
+    boolean isEnclosingLockLost() {
+        return findLeasesForRollback().stream().anyMatch(lease -> lease.state() == LeaseState.LOST);
+    }
+
+    private List<Lease> findLeasesForRollback() {
         // The rollback has its own lease on these, which replaces a retained one that is lost
         Set<Resource> own = manager.current()
                 .filter(lease -> lease.state() != LeaseState.LOST)
                 .map(lease -> lease.byResource().keySet())
                 .orElse(Set.of());
-        RollbackRunner.runWithLeases(
-                retainedLeases.stream()
-                        .filter(lease -> lease.state() != LeaseState.LOST || !own.contains(lease.resource()))
-                        .toList(),
-                rollback);
+        return retainedLeases.stream()
+                .filter(lease -> lease.state() != LeaseState.LOST || !own.contains(lease.resource()))
+                .toList();
     }
 
     void release() {

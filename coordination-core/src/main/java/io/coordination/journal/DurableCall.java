@@ -254,6 +254,9 @@ final class DurableCall implements JournaledInterceptor {
         String id = intent().id();
         RunningAttempt attempt = attempt();
         markForRollback(context);
+        if (intent().hasRollback() && attempt.locks.isEnclosingLockLost()) {
+            attempt.isLeftToRecovery = true;
+        }
         if (attempt.isLeftToRecovery) {
             return;
         }

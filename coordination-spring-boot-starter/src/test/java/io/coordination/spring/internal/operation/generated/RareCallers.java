@@ -36,6 +36,8 @@ final class RareCallers {
                 0,
                 List.of(0),
                 List.of(MEET, new Step.Deposit(0, true)));
+        Step durableUnderLock =
+                new Step.Call(Declaration.of(NONE, LOCK), 0, List.of(0), List.of(keyed(0, OPERATION, DURABLE), MEET));
         return List.of(
                 program(ALONE, saga(step(0), lostLease)),
                 program(ALONE, transaction(step(0), keyed(0, OPERATION), lostLease)),
@@ -52,6 +54,7 @@ final class RareCallers {
                         new Step.Call(
                                 Declaration.of(NONE, OPERATION, DURABLE), 0, List.of(), List.of(step(0), losingStep)),
                         transaction(MEET, step(0))),
+                program(ORDERED, transaction(durableUnderLock, lostLease), transaction(MEET, step(0))),
                 program(DISORDERED, saga(step(0), MEET, step(1)), saga(step(1), MEET, step(0))),
                 program(DISORDERED, transaction(step(1), MEET, step(0)), transaction(step(0), MEET, durable)),
                 program(
