@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -83,10 +82,10 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         }
         // Reenter the leases, because the caller may stop waiting while the rollback still needs the locks
         Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
-        Callable<Takeover.@Nullable UnfinishedAttempt> undo = () -> takeover.undoOpenAttempts(heldLeases, ownAttempts);
         try {
             leases.forEach(lease -> heldLeases.put(lease.resource(), lease.reenter()));
-            Takeover.UnfinishedAttempt unfinished = Recovery.callWithinOperation(caller, undo);
+            Takeover.UnfinishedAttempt unfinished = Recovery.callWithinOperation(
+                    caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts, true));
             Set<Resource> needed = new HashSet<>();
             // The holder of an attempt's other lock may need these in turn. So start over, with all in the common
             // order.
@@ -97,7 +96,8 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
                 if (!takeover.awaitLocks(needed, heldLeases, waiting)) {
                     break;
                 }
-                unfinished = Recovery.callWithinOperation(caller, undo);
+                unfinished = Recovery.callWithinOperation(
+                        caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts, false));
             }
             return unfinished;
         } finally {

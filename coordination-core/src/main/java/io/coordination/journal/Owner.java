@@ -45,6 +45,10 @@ final class Owner {
     private final SerialTask heartbeat;
     private final AtomicLong attemptCounter = new AtomicLong();
     private final Map<String, CompletableFuture<Boolean>> activeAttempts = new ConcurrentHashMap<>();
+
+    /** The active attempts that have outlasted the wait of a later holder of their lock. */
+    private final Set<String> overdueAttempts = ConcurrentHashMap.newKeySet();
+
     private volatile boolean isPaused;
 
     /** Whether the heartbeat has noticed the pause. It then runs only while an attempt is active. */
@@ -146,6 +150,7 @@ final class Owner {
 
     void deactivate(String attempt) {
         CompletableFuture<Boolean> completion = activeAttempts.remove(attempt);
+        overdueAttempts.remove(attempt);
         if (completion != null) {
             completion.complete(true);
         }
@@ -186,8 +191,16 @@ final class Owner {
         try {
             return completion == null || completion.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException stillActive) {
+            activeAttempts.computeIfPresent(attempt, (_, active) -> {
+                overdueAttempts.add(attempt);
+                return active;
+            });
             return false;
         }
+    }
+
+    boolean isOverdue(String attempt) {
+        return overdueAttempts.contains(attempt);
     }
 
     Set<String> activeAttemptIds() {

@@ -33,7 +33,7 @@ final class Takeover {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** The maximum wait for an additional lock of an attempt, or for an attempt that is ending in this process. */
+    /** The maximum wait for an attempt that is ending in this process. */
     private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration INDEFINITE_DELAY = Duration.ofDays(3_650);
@@ -108,7 +108,7 @@ final class Takeover {
                 return BUSY;
             }
             // Later attempts of the same holder are undone first
-            UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of());
+            UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of(), false);
             return remaining == null ? CLOSED : new StillOpen(remaining.problem());
         } finally {
             Leases.closeAndWait(heldLeases.values());
@@ -123,12 +123,14 @@ final class Takeover {
      * alive. Returns null if none remains open.
      *
      * @param ownAttempts the attempts of the current holder, which are skipped
+     * @param mayGiveWay whether the caller will give its locks back for an active attempt, and then try again
      */
     @Nullable
-    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts)
+    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts, boolean mayGiveWay)
             throws InterruptedException {
         for (String id : attemptsHoldingLocks(heldLeases.keySet(), ownAttempts)) {
-            boolean isInactive = owner.awaitInactive(id, HOLDER_TIMEOUT);
+            // The waits of all callers that queue before its rollback must not add up
+            boolean isInactive = !(mayGiveWay && owner.isOverdue(id)) && owner.awaitInactive(id, HOLDER_TIMEOUT);
             StoredAttempt attempt = context.readAttempt(id);
             if (!attempt.isOpen()) {
                 continue;
@@ -293,7 +295,9 @@ final class Takeover {
             throws InterruptedException {
         List<Runnable> exits = waiting.stream().map(LeaseOwner::enter).toList();
         try {
-            return acquire(LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, HOLDER_TIMEOUT);
+            // Another caller may first hold up the rollback for its whole wait
+            return acquire(
+                    LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, HOLDER_TIMEOUT.multipliedBy(2));
         } finally {
             exits.forEach(Runnable::run);
         }

@@ -34,8 +34,8 @@ final class RareCallers {
         Step losingStep = new Step.Call(
                 Declaration.of(NONE, OPERATION, DURABLE, LOCK),
                 0,
-                List.of(0),
-                List.of(MEET, new Step.Deposit(0, true)));
+                List.of(1),
+                List.of(MEET, new Step.Deposit(1, true)));
         Step durableUnderLock =
                 new Step.Call(Declaration.of(NONE, LOCK), 0, List.of(0), List.of(keyed(0, OPERATION, DURABLE), MEET));
         return List.of(
@@ -52,8 +52,13 @@ final class RareCallers {
                 program(
                         ORDERED,
                         new Step.Call(
-                                Declaration.of(NONE, OPERATION, DURABLE), 0, List.of(), List.of(step(0), losingStep)),
-                        transaction(MEET, step(0))),
+                                Declaration.of(NONE, OPERATION, DURABLE, LOCK),
+                                0,
+                                List.of(0),
+                                List.of(step(1), losingStep)),
+                        transaction(MEET, step(1)),
+                        transaction(MEET, step(1)),
+                        transaction(MEET, step(1))),
                 program(ORDERED, transaction(durableUnderLock, lostLease), transaction(MEET, step(0))),
                 program(DISORDERED, saga(step(0), MEET, step(1)), saga(step(1), MEET, step(0))),
                 program(DISORDERED, transaction(step(1), MEET, step(0)), transaction(step(0), MEET, durable)),
