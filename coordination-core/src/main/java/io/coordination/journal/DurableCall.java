@@ -27,7 +27,7 @@ final class DurableCall implements JournaledInterceptor {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    private static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
+    static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
     private static final Fingerprint NO_FINGERPRINT = new Fingerprint("", "", portable -> false);
 
     private final InterceptedCall call;
@@ -287,10 +287,7 @@ final class DurableCall implements JournaledInterceptor {
         }
     }
 
-    /**
-     * The next holder of the lock undoes this attempt, but waits while the attempt is active in its own process. So
-     * this call must not queue behind that holder for long.
-     */
+    /** A holder in another process undoes this attempt, so this call need not queue behind that holder. */
     @Override
     public Duration lostLockWait() {
         return attempt().isLeftToRecovery ? Duration.ZERO : LOST_LOCK_WAIT;

@@ -26,7 +26,7 @@ record LateStepRecorder(JournalContext context, Owner owner) {
             // The original attempt still owns the operation ids
             return false;
         }
-        String attemptId = owner.newAttempt();
+        String attemptId = owner.newAttempt(List::of);
         try {
             owner.ensureLeaseHeld();
             String rootId = Intent.stepIdOf(attemptId, 0);

@@ -11,7 +11,6 @@ import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
-import io.coordination.time.Scheduler;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,17 +18,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Undoes the unfinished durable operations (open {@linkplain Attempt attempts}) of earlier holders before the next
  * holder of a lock begins its work.
  */
-record LockGuard(JournalComponents components, Takeover takeover) implements LeaseListener {
+final class LockGuard implements LeaseListener {
+
+    private final JournalComponents components;
+    private final Takeover takeover;
+    private volatile Supplier<@Nullable BooleanSupplier> poolChecks = () -> null;
+
+    LockGuard(JournalComponents components, Takeover takeover) {
+        this.components = components;
+        this.takeover = takeover;
+    }
 
     @Override
     public void connect(Callers callers) {
         components.owner().isGuarded = this::isGuarded;
+        poolChecks = callers::findPoolCheck;
     }
 
     private boolean isGuarded(String name) {
@@ -46,35 +57,34 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         }
         JournalContext context = components.context();
         OperationContext caller = context.executor().get().current().orElse(null);
-        String subject = "The lock " + leases.get(0).resource();
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        Runnable onTimeout = () -> refuse(
-                result, Takeover.unfinishedError(subject, "of its last holder", "The rollback is still running."));
-        Scheduler.Scheduled timeout = context.schedule(Recovery.CALLER_TIMEOUT, onTimeout);
+        GuardWait wait =
+                GuardWait.begin(components, leases.getFirst(), waiting, waiting.isEmpty() ? null : poolChecks.get());
         context.workers().execute(() -> {
             try {
-                Takeover.UnfinishedAttempt unfinished = undoOpenAttempts(leases, caller, waiting);
-                if (unfinished == null) {
-                    result.complete(leases.stream().noneMatch(lease -> lease.state() == LeaseState.RELEASED));
-                } else {
-                    refuse(result, Takeover.unfinishedError(subject, unfinished.operationId(), unfinished.problem()));
-                }
+                decide(undoOpenAttempts(leases, caller, wait), leases, wait);
             } catch (LeaseLostException | LockDeadlockException | CancellationException ex) {
-                result.completeExceptionally(ex);
+                wait.result.completeExceptionally(ex);
             } catch (Exception | Error failure) {
-                RuntimeException cause =
-                        failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
-                refuse(result, DurableOperationException.unavailable(subject + " was released", cause));
-            } finally {
-                timeout.cancel();
+                wait.failAsUnavailable(
+                        failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure));
             }
         });
-        return result;
+        return wait.result;
+    }
+
+    private static void decide(Takeover.@Nullable UnfinishedAttempt unfinished, List<Lease> leases, GuardWait wait) {
+        if (unfinished == null) {
+            wait.result.complete(leases.stream().noneMatch(lease -> lease.state() == LeaseState.RELEASED));
+        } else if (unfinished.active() != null) {
+            wait.retryAfter(unfinished.active());
+        } else {
+            wait.failAsUnfinished(unfinished.operationId(), unfinished.problem());
+        }
     }
 
     /** May release the leases, which the caller must then acquire again. */
     private Takeover.@Nullable UnfinishedAttempt undoOpenAttempts(
-            List<Lease> leases, @Nullable OperationContext caller, List<LeaseOwner> waiting) throws Exception {
+            List<Lease> leases, @Nullable OperationContext caller, GuardWait wait) throws Exception {
         Set<String> ownAttempts = ownAttemptIds(caller);
         if (takeover.attemptsHoldingLocks(leases.stream().map(Lease::resource).toList(), ownAttempts)
                 .isEmpty()) {
@@ -82,24 +92,27 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         }
         // Reenter the leases, because the caller may stop waiting while the rollback still needs the locks
         Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
+        List<LeaseOwner> worker = List.of(LeaseOwner.ofThread());
+        Set<Resource> needed = new HashSet<>();
         try {
             leases.forEach(lease -> heldLeases.put(lease.resource(), lease.reenter()));
-            Takeover.UnfinishedAttempt unfinished = Recovery.callWithinOperation(
-                    caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts, true));
-            Set<Resource> needed = new HashSet<>();
-            // The holder of an attempt's other lock may need these in turn. So start over, with all in the common
-            // order.
-            while (unfinished != null && needed.addAll(unfinished.neededLocks())) {
+            while (true) {
+                wait.waitFor(() -> worker);
+                Takeover.UnfinishedAttempt unfinished =
+                        Recovery.callWithinOperation(caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts));
+                wait.waitFor(List::of);
+                if (unfinished == null || unfinished.active() == null && !needed.addAll(unfinished.neededLocks())) {
+                    return unfinished;
+                }
+                // An active attempt may need these locks for its own rollbacks, and so may the holder of its other
+                // lock. So give them back, and take all in the common order.
                 leases.forEach(Lease::close);
                 heldLeases.values().forEach(LockSets::closeAndEndMinimumHold);
                 heldLeases.clear();
-                if (!takeover.awaitLocks(needed, heldLeases, waiting)) {
-                    break;
+                if (unfinished.active() != null || !takeover.awaitLocks(needed, heldLeases, wait)) {
+                    return unfinished;
                 }
-                unfinished = Recovery.callWithinOperation(
-                        caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts, false));
             }
-            return unfinished;
         } finally {
             Leases.closeAndWait(heldLeases.values());
         }
@@ -114,11 +127,5 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         return call != null && call.outermost().interceptor() instanceof JournaledInterceptor journaled
                 ? Set.of(journaled.attempt().id)
                 : Set.of();
-    }
-
-    private void refuse(CompletableFuture<?> result, DurableOperationException refusal) {
-        if (result.completeExceptionally(refusal)) {
-            components.owner().refusedCount.increment();
-        }
     }
 }

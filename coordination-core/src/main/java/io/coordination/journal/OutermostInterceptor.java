@@ -40,8 +40,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
         this.call = call;
         this.toJson = toJson;
         this.components = components;
-        this.attempt =
-                new RunningAttempt(components.context(), components.owner(), components.definitions(), call.peekId());
+        this.attempt = new RunningAttempt(components.context(), components.owner(), components.definitions(), call);
     }
 
     @Override

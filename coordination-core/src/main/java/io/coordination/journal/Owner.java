@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SecureNonces;
 import io.coordination.runtime.SerialTask;
@@ -11,12 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -26,6 +26,13 @@ import org.slf4j.Logger;
 final class Owner {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /**
+     * An attempt that this process is running or undoing.
+     *
+     * @param owners those whose waits keep it from ending
+     */
+    record ActiveAttempt(Supplier<List<LeaseOwner>> owners, CompletableFuture<Boolean> end) {}
 
     /** The owner id. It is random, so that correctness does not depend on a node id. */
     final String id = new SecureNonces().hex().substring(0, 20);
@@ -44,10 +51,7 @@ final class Owner {
     private final OwnerLease lease;
     private final SerialTask heartbeat;
     private final AtomicLong attemptCounter = new AtomicLong();
-    private final Map<String, CompletableFuture<Boolean>> activeAttempts = new ConcurrentHashMap<>();
-
-    /** The active attempts that have outlasted the wait of a later holder of their lock. */
-    private final Set<String> overdueAttempts = ConcurrentHashMap.newKeySet();
+    private final Map<String, ActiveAttempt> activeAttempts = new ConcurrentHashMap<>();
 
     private volatile boolean isPaused;
 
@@ -129,9 +133,9 @@ final class Owner {
     }
 
     /** Returns the id of a new attempt, which is active in this process until {@link #deactivate} is called. */
-    String newAttempt() {
+    String newAttempt(Supplier<List<LeaseOwner>> owners) {
         String attempt = id + HexFormat.of().toHexDigits(attemptCounter.incrementAndGet(), 12);
-        tryActivate(attempt);
+        tryActivate(attempt, owners);
         return attempt;
     }
 
@@ -140,8 +144,9 @@ final class Owner {
     }
 
     /** Marks the attempt as active in this process. Returns false if it is already active. */
-    boolean tryActivate(String attempt) {
-        boolean isActivated = activeAttempts.putIfAbsent(attempt, new CompletableFuture<>()) == null;
+    boolean tryActivate(String attempt, Supplier<List<LeaseOwner>> owners) {
+        boolean isActivated =
+                activeAttempts.putIfAbsent(attempt, new ActiveAttempt(owners, new CompletableFuture<>())) == null;
         if (isResting) {
             heartbeat.request();
         }
@@ -149,10 +154,9 @@ final class Owner {
     }
 
     void deactivate(String attempt) {
-        CompletableFuture<Boolean> completion = activeAttempts.remove(attempt);
-        overdueAttempts.remove(attempt);
-        if (completion != null) {
-            completion.complete(true);
+        ActiveAttempt active = activeAttempts.remove(attempt);
+        if (active != null) {
+            active.end.complete(true);
         }
     }
 
@@ -185,22 +189,9 @@ final class Owner {
         journal.replace(rootId, running, released);
     }
 
-    /** Waits until this process is no longer working on an attempt. Returns false on timeout. */
-    boolean awaitInactive(String attempt, Duration timeout) throws InterruptedException {
-        CompletableFuture<Boolean> completion = activeAttempts.get(attempt);
-        try {
-            return completion == null || completion.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException stillActive) {
-            activeAttempts.computeIfPresent(attempt, (_, active) -> {
-                overdueAttempts.add(attempt);
-                return active;
-            });
-            return false;
-        }
-    }
-
-    boolean isOverdue(String attempt) {
-        return overdueAttempts.contains(attempt);
+    @Nullable
+    ActiveAttempt findActive(String attempt) {
+        return activeAttempts.get(attempt);
     }
 
     Set<String> activeAttemptIds() {

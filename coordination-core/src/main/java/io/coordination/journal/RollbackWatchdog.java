@@ -15,7 +15,7 @@ final class RollbackWatchdog implements AutoCloseable {
 
     private final RunningBody runningBody = new RunningBody();
     private final Scheduler.Scheduled timeout;
-    private final PoolGuard poolGuard;
+    private final Runnable stopGuard;
 
     /**
      * Starts monitoring.
@@ -26,18 +26,20 @@ final class RollbackWatchdog implements AutoCloseable {
         String problem = "The rollback of \"" + step.name() + "\" did not finish within "
                 + LogText.of(step.rollbackTimeout()) + ".";
         this.timeout = context.schedule(step.rollbackTimeout(), () -> onTimeout.accept(runningBody, problem));
-        this.poolGuard = new PoolGuard(
-                step.operationId(),
-                context::schedule,
-                owner::startedAttemptCount,
-                wait -> owner.isGuarded.test(
-                        wait.description.wanted().getFirst().name()));
+        this.stopGuard = new PoolGuard(
+                        step.operationId(),
+                        step.rollbackTimeout(),
+                        context::schedule,
+                        owner::startedAttemptCount,
+                        wait -> owner.isGuarded.test(
+                                wait.description.wanted().getFirst().name()))
+                .start();
     }
 
     @Override
     public void close() {
         runningBody.leave();
         timeout.cancel();
-        poolGuard.close();
+        stopGuard.run();
     }
 }

@@ -1,5 +1,6 @@
 package io.coordination.journal;
 
+import io.coordination.operation.InterceptedCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +56,12 @@ final class RunningAttempt {
 
     final AttemptLocks locks;
 
-    RunningAttempt(JournalContext context, Owner owner, DefinitionRegistry definitions, String operationId) {
+    RunningAttempt(JournalContext context, Owner owner, DefinitionRegistry definitions, InterceptedCall root) {
         this.journal = context.journal().get();
         this.owner = owner;
         this.retainsAbortsLongEnough = context.settings().retention().compareTo(MAX_TRANSACTION_PAUSE) >= 0;
-        this.operationId = operationId;
-        this.id = owner.newAttempt();
+        this.operationId = root.peekId();
+        this.id = owner.newAttempt(root::owners);
         this.state = new Attempt(id);
         this.locks = new AttemptLocks(context, definitions);
     }

@@ -10,6 +10,7 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
+import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.FailureLog;
 import java.time.Duration;
@@ -33,9 +34,6 @@ final class Takeover {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** The maximum wait for an attempt that is ending in this process. */
-    private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(5);
-
     private static final Duration INDEFINITE_DELAY = Duration.ofDays(3_650);
     private static final Outcome CLOSED = new Closed();
     private static final StillOpen BUSY = new StillOpen("Another instance or thread is working on it.");
@@ -45,7 +43,7 @@ final class Takeover {
 
     record Closed() implements Outcome {}
 
-    /** @param neededLocks all locks of the attempt if it or one of them is busy, and otherwise none */
+    /** @param neededLocks all locks of the attempt if one of them is busy, and otherwise none */
     record StillOpen(String problem, Set<Resource> neededLocks) implements Outcome {
 
         StillOpen(String problem) {
@@ -108,39 +106,40 @@ final class Takeover {
                 return BUSY;
             }
             // Later attempts of the same holder are undone first
-            UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of(), false);
+            UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of());
             return remaining == null ? CLOSED : new StillOpen(remaining.problem());
         } finally {
             Leases.closeAndWait(heldLeases.values());
         }
     }
 
-    /** An attempt that is still open. */
-    record UnfinishedAttempt(String operationId, String problem, Set<Resource> neededLocks) {}
+    /**
+     * An attempt that is still open.
+     *
+     * @param active null unless this process is still working on it
+     */
+    record UnfinishedAttempt(
+            String operationId, String problem, Set<Resource> neededLocks, Owner.@Nullable ActiveAttempt active) {}
 
     /**
      * Rolls back the attempts that earlier holders of these locks have left open, whether or not their owners are
      * alive. Returns null if none remains open.
      *
      * @param ownAttempts the attempts of the current holder, which are skipped
-     * @param mayGiveWay whether the caller will give its locks back for an active attempt, and then try again
      */
     @Nullable
-    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts, boolean mayGiveWay)
+    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts)
             throws InterruptedException {
         for (String id : attemptsHoldingLocks(heldLeases.keySet(), ownAttempts)) {
-            // The waits of all callers that queue before its rollback must not add up
-            boolean isInactive = !(mayGiveWay && owner.isOverdue(id)) && owner.awaitInactive(id, HOLDER_TIMEOUT);
+            Owner.ActiveAttempt active = owner.findActive(id);
             StoredAttempt attempt = context.readAttempt(id);
             if (!attempt.isOpen()) {
                 continue;
             }
-            // An active attempt may itself wait for these locks, to undo a step that is not durable
-            Outcome outcome = isInactive
-                    ? undoForLockHolder(attempt, heldLeases)
-                    : new StillOpen(BUSY.problem(), attempt.locks());
+            Outcome outcome = active == null ? undoForLockHolder(attempt, heldLeases) : BUSY;
             if (outcome instanceof StillOpen open && context.readAttempt(id).isOpen()) {
-                return new UnfinishedAttempt(attempt.root().intent().operationId(), open.problem(), open.neededLocks());
+                return new UnfinishedAttempt(
+                        attempt.root().intent().operationId(), open.problem(), open.neededLocks(), active);
             }
         }
         return null;
@@ -163,7 +162,7 @@ final class Takeover {
 
     private Outcome undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld) throws InterruptedException {
         String id = Intent.attemptIdOf(initialSnapshot.root().id());
-        if (!owner.tryActivate(id)) {
+        if (!owner.tryActivate(id, List::of)) {
             return BUSY;
         }
         // The claim is a compare-and-set against the progress that triggered this takeover
@@ -290,15 +289,16 @@ final class Takeover {
         return acquire(locks, heldLeases, Duration.ZERO);
     }
 
-    /** Waits for the locks in the common order, on behalf of the owners that wait for this takeover. */
-    boolean awaitLocks(Set<Resource> locks, Map<Resource, Lease> heldLeases, List<LeaseOwner> waiting)
+    /** Waits for the locks in the common order, on behalf of a caller and for as long as it waits. */
+    boolean awaitLocks(Set<Resource> locks, Map<Resource, Lease> heldLeases, GuardWait caller)
             throws InterruptedException {
-        List<Runnable> exits = waiting.stream().map(LeaseOwner::enter).toList();
+        List<Runnable> exits = caller.owners.stream().map(LeaseOwner::enter).toList();
+        RunningBody waiting = new RunningBody();
+        Object unused = caller.result.whenComplete((_, _) -> waiting.interrupt());
         try {
-            // Another caller may first hold up the rollback for its whole wait
-            return acquire(
-                    LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, HOLDER_TIMEOUT.multipliedBy(2));
+            return acquire(LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, Recovery.CALLER_TIMEOUT);
         } finally {
+            waiting.leave();
             exits.forEach(Runnable::run);
         }
     }

@@ -1,7 +1,6 @@
 package io.coordination.lock;
 
 import io.coordination.lock.internal.Hold;
-import io.coordination.lock.internal.LeaseListener;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.internal.Futures;
@@ -132,7 +131,7 @@ final class Acquirer {
             return waiter;
         }
         boolean holdsLease = caller.owners().stream().anyMatch(LeaseOwner::mayHoldLease);
-        BooleanSupplier isPoolFull = caller.isBlocking() ? manager.listeners().ask(LeaseListener::findPoolCheck) : null;
+        BooleanSupplier isPoolFull = caller.isBlocking() ? threads.findPoolCheck() : null;
         CompletableFuture<WaitOutcome> outcome = new CompletableFuture<>();
         waiter.thenAccept(outcome::complete);
         trace(waiter, outcome);

@@ -130,10 +130,9 @@ final class LeaseHandle implements FenceableLease, WaitOutcome {
 
     /** Returns the leases that were newly granted, and not entered. */
     static List<Lease> findGranted(Lease lease) {
-        List<Lease> granted = new ArrayList<>(1);
-        forEach(lease, granted::add);
-        granted.removeIf(handle -> ((LeaseHandle) handle).origin != Origin.GRANT);
-        return granted;
+        return lease.byResource().values().stream()
+                .filter(each -> each instanceof LeaseHandle handle && handle.origin == Origin.GRANT)
+                .toList();
     }
 
     /** Runs the action for a handle, or for each handle of a group. Leases of other types are skipped. */

@@ -161,8 +161,10 @@ public final class LockManagerBuilder {
         return value instanceof LeaseListener listener ? listener(listener) : this;
     }
 
-    /** Sets the maximum number of waiting acquisitions. Further ones are refused, unless few others wait for their lock.
-     * The default is 10,000. */
+    /**
+     * Sets the maximum number of waiting acquisitions. Further ones are refused, unless few others wait for their lock.
+     * The default is 10,000.
+     */
     public LockManagerBuilder maximumWaiting(int value) {
         maximumWaiting = Bounds.requirePositive("maximumWaiting", value);
         return this;

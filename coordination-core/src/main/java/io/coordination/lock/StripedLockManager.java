@@ -134,12 +134,13 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     }
 
     private boolean awaitCheck(Lease lease) throws InterruptedException {
+        var check = listeners.check(LeaseHandle.findGranted(lease), threads.withEnteredOwners());
         try {
-            return listeners
-                    .check(LeaseHandle.findGranted(lease), threads.withEnteredOwners())
-                    .get();
+            return check.get();
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failure);
+        } finally {
+            check.cancel(false);
         }
     }
 
@@ -286,7 +287,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
         if (refusal == null && options.permits() == 1) {
             return stripe(resource).step(resource, (lock, now) -> acquireStep(lock, options, now));
         }
-        Waiter waiter = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), time.now());
+        Waiter waiter = new Waiter(resource, resource, options, holder(), new Ticket(0, tickets.process()), time.now());
         if (refusal == null) {
             permits.add(waiter);
         } else {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -31,6 +32,11 @@ final class ThreadHolds implements LeaseListener.Callers {
 
     ThreadHolds(Listeners listeners) {
         this.listeners = listeners;
+    }
+
+    @Override
+    public @Nullable BooleanSupplier findPoolCheck() {
+        return listeners.ask(LeaseListener::findPoolCheck);
     }
 
     LeaseOwner owner() {

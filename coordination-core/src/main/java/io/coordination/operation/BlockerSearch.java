@@ -66,7 +66,7 @@ final class BlockerSearch {
             case STARTED -> {
                 OperationTask outermost = task.outermostOperation();
                 OperationTask last = outermost.adopted.contains(task) ? outermost : task;
-                add(last, last.awaitsTransaction);
+                owners.addAll(last.findOwners(last.awaitsTransaction));
             }
             case FINISHED -> {}
         }
@@ -76,14 +76,7 @@ final class BlockerSearch {
     private void addKeyHolder(@Nullable OperationTask holder) {
         if (holder != null) {
             OperationTask outermost = holder.outermostOperation();
-            add(lender != null && lender.isWithin(outermost) ? holder : outermost, true);
-        }
-    }
-
-    private void add(OperationTask task, boolean withTransaction) {
-        owners.add(task.leaseOwner);
-        if (withTransaction && task.transactionThread != null) {
-            owners.add(task.transactionThread);
+            owners.addAll((lender != null && lender.isWithin(outermost) ? holder : outermost).findOwners(true));
         }
     }
 }

@@ -319,11 +319,12 @@ final class CallRunner {
             return report((now, effects) -> lifecycle.onPauseElapsed(call, now, effects));
         }
 
-        private PoolGuard guardPool() {
+        private PoolGuard createPoolGuard(OperationCall<?> target) {
             List<LeaseOwner> owners = new ArrayList<>(List.of(LeaseOwner.ofThread()));
             call.leaseOwner.addWithOuter(owners);
             return new PoolGuard(
                     call.id,
+                    target.options.rollbackTimeout(),
                     (delay, check) -> scheduler.at(stepLock.time.nanos() + delay.toNanos(), check),
                     () -> stepLock.progressCount,
                     wait -> wait.description.wanted().stream()
@@ -335,9 +336,9 @@ final class CallRunner {
             UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                try (var _ = guardPool()) {
-                    invocation.runRollback(target, rollback, context, failedRollbacks);
-                }
+                Runnable stopGuard = createPoolGuard(target).start();
+                invocation.runRollback(target, rollback, context, failedRollbacks);
+                stopGuard.run();
                 if (invocation.thrown != null) {
                     stepLock.run((now, effects) -> lifecycle.cancelNested(call, now, effects));
                 }

@@ -2,6 +2,8 @@ package io.coordination.operation;
 
 import io.coordination.Internal;
 import io.coordination.lock.Lease;
+import io.coordination.lock.internal.LeaseOwner;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,4 +100,7 @@ public interface InterceptedCall extends OperationContext {
 
     /** Lets the rest of the saga or the transaction enter a lease that is kept until the outermost call has ended. */
     void shareLease(Lease lease);
+
+    /** {@return the owners whose waits keep this call from ending} */
+    List<LeaseOwner> owners();
 }

@@ -214,9 +214,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     @Override
     public void onCancel(Runnable action) {
         Objects.requireNonNull(action, "action");
-        boolean isAlreadyCancelled = stepLock.runLocked(() -> {
-            return cancellation != null || !onCancel.add(action);
-        });
+        boolean isAlreadyCancelled = stepLock.runLocked(() -> cancellation != null || !onCancel.add(action));
         if (isAlreadyCancelled) {
             action.run();
         }
@@ -395,11 +393,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
 
     @Override
     public OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor) {
-        return stepLock.runLocked(() -> {
-            OperationInterceptor effective = Objects.requireNonNullElse(this.interceptor, interceptor);
-            this.interceptor = effective;
-            return effective;
-        });
+        return stepLock.runLocked(() -> this.interceptor = Objects.requireNonNullElse(this.interceptor, interceptor));
     }
 
     @Override
@@ -457,6 +451,11 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         OperationCall<?> outermost = (OperationCall<?>) outermost();
         stepLock.runLocked(
                 () -> outermost.enclosingLeases.add(Leases.assign(lease, outermost.leaseOwner, Hold.Kind.KEPT)));
+    }
+
+    @Override
+    public List<LeaseOwner> owners() {
+        return stepLock.runLocked(() -> findOwners(true));
     }
 
     @Override

@@ -159,6 +159,13 @@ class OperationTask {
         return operation.interceptor() == null ? null : callerContext.tenant();
     }
 
+    /** Returns the owners whose waits keep the operation from ending, and optionally its caller's transaction. */
+    List<LeaseOwner> findOwners(boolean withTransaction) {
+        return withTransaction && transactionThread != null
+                ? List.of(leaseOwner, transactionThread)
+                : List.of(leaseOwner);
+    }
+
     OperationRun requireRun() {
         return Objects.requireNonNull(run);
     }

@@ -2,6 +2,7 @@ package io.coordination.runtime;
 
 import io.coordination.Internal;
 import java.util.Arrays;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,12 +65,25 @@ public final class RunningBody {
         return stack;
     }
 
-    /** {@return whether the task waits within a method of this name} May be called from any thread. */
-    public synchronized boolean isWaitingIn(String method) {
+    /** May be called from any thread. */
+    public synchronized boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** {@return whether the task is in {@link DataSource#getConnection}} May be called from any thread. */
+    public synchronized boolean isAskingForConnection() {
         return !hasEnded
-                && thread.getState() != Thread.State.RUNNABLE
                 && Arrays.stream(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals(method));
+                        .anyMatch(frame -> frame.getMethodName().equals("getConnection") && isDataSource(frame));
+    }
+
+    private static boolean isDataSource(StackTraceElement frame) {
+        try {
+            return DataSource.class.isAssignableFrom(
+                    Class.forName(frame.getClassName(), false, RunningBody.class.getClassLoader()));
+        } catch (ClassNotFoundException generated) {
+            return false;
+        }
     }
 
     /**

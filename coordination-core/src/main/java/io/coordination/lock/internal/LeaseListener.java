@@ -19,6 +19,10 @@ public interface LeaseListener {
 
         boolean isThreadUnderLock();
 
+        /** Asks all listeners; see {@link LeaseListener#findPoolCheck}. */
+        @Nullable
+        BooleanSupplier findPoolCheck();
+
         /** Forgets the leases that the calling thread has acquired, but has neither entered nor closed. */
         void forgetUnboundLeases();
     }
@@ -45,7 +49,8 @@ public interface LeaseListener {
 
     /**
      * Delays the use of newly granted leases. Must not block. If the future fails, the leases are released and the caller
-     * receives the exception. If it completes with false, the caller acquires them again.
+     * receives the exception. If it completes with false, the caller acquires them again. A caller that gives up
+     * cancels it.
      *
      * @param waiting the owners that are blocked meanwhile
      */

@@ -12,10 +12,18 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Watches the rollback on the calling thread until it is closed. Callers that wait within their transactions can hold
- * all connections, while the rollback holds their lock and needs a connection. The guard then refuses them.
+ * Watches a rollback. Callers that wait within their transactions can hold all connections, while the rollback holds
+ * their lock and needs a connection. The guard then refuses them.
+ *
+ * @param timeout that of the rollback
+ * @param progress changes as long as connections are released
  */
-public final class PoolGuard implements AutoCloseable {
+public record PoolGuard(
+        String id,
+        Duration timeout,
+        BiFunction<Duration, Runnable, Scheduler.Scheduled> timer,
+        LongSupplier progress,
+        Predicate<Wait> isSuspect) {
 
     /** The waits in this JVM whose threads keep a connection, with the checks whether its pool is full. */
     static final Map<Wait, BooleanSupplier> WAITS = new ConcurrentHashMap<>();
@@ -26,31 +34,25 @@ public final class PoolGuard implements AutoCloseable {
     /** Other callers may take the freed connections first, and then wait too. */
     private static final Duration INTERVAL = Duration.ofMillis(50);
 
-    private final RunningBody rollback = new RunningBody();
-    private final String id;
-    private final BiFunction<Duration, Runnable, Scheduler.Scheduled> timer;
-    private final LongSupplier progress;
-    private final Predicate<Wait> isSuspect;
-    private volatile Scheduler.Scheduled nextCheck;
-    private volatile boolean isClosed;
-
-    /** @param progress changes as long as connections are released */
-    public PoolGuard(
-            String id,
-            BiFunction<Duration, Runnable, Scheduler.Scheduled> timer,
-            LongSupplier progress,
-            Predicate<Wait> isSuspect) {
-        this.id = id;
-        this.timer = timer;
-        this.progress = progress;
-        this.isSuspect = isSuspect;
-        this.nextCheck = timer.apply(PATIENCE, () -> check(-1));
+    /** Watches the rollback on the calling thread. Returns the action that ends this, on the same thread. */
+    public Runnable start() {
+        RunningBody rollback = new RunningBody();
+        Scheduler.Scheduled first = timer.apply(
+                PATIENCE, () -> check(rollback, -1, timeout.dividedBy(2).minus(PATIENCE)));
+        return () -> {
+            rollback.leave();
+            first.cancel();
+        };
     }
 
-    private void check(long lastProgress) {
+    /** @param doubt how much longer a rollback that waits for anything else is assumed to need no connection */
+    private void check(RunningBody rollback, long lastProgress, Duration doubt) {
+        if (rollback.hasEnded()) {
+            return;
+        }
         long current = progress.getAsLong();
-        // A pool does not say who waits for it, but each is entered through this method of DataSource
-        if (current == lastProgress && !WAITS.isEmpty() && rollback.isWaitingIn("getConnection")) {
+        // A pool does not say who waits for it, and that may be a thread to which the rollback has handed its work
+        if (current == lastProgress && !WAITS.isEmpty() && (doubt.isNegative() || rollback.isAskingForConnection())) {
             String explanation =
                     "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
                             + LogText.of(id)
@@ -61,15 +63,6 @@ public final class PoolGuard implements AutoCloseable {
                 }
             });
         }
-        if (!isClosed) {
-            nextCheck = timer.apply(INTERVAL, () -> check(current));
-        }
-    }
-
-    @Override
-    public void close() {
-        isClosed = true;
-        rollback.leave();
-        nextCheck.cancel();
+        var _ = timer.apply(INTERVAL, () -> check(rollback, current, doubt.minus(INTERVAL)));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
+import io.coordination.journal.Script.Gate;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import java.time.Duration;
@@ -23,7 +24,7 @@ abstract class LostLockCases extends Scenario {
     }
 
     @Test
-    void nextHolderUndoesTheOperationAndGoesOn() {
+    void nextHolderGoesOnAfterTheRollback() {
         BlockedCall first = blockAt("owner charges", () -> buy("first"));
         assertThat(owner.locks.revoke(PRODUCT)).isPresent();
         CompletableFuture<String> second = runAsync(owner, () -> buy("second"));
@@ -36,16 +37,40 @@ abstract class LostLockCases extends Scenario {
         assertThat(script.rollbacks).extracting(Script.RollbackCall::order).containsExactly("first");
     }
 
+    @Test
+    void operationDoesNotQueueBehindAHolderThatUndoesIt() {
+        BlockedCall first = blockAt("owner charges", () -> buy("first"));
+        assertThat(owner.locks.revoke(PRODUCT)).isPresent();
+        advance(Duration.ofMillis(100));
+
+        Gate holder = script.hold("survivor works");
+        CompletableFuture<String> second = runAsync(
+                survivor,
+                () -> survivor.locks.call(PRODUCT, _ -> {
+                    survivor.reach("works");
+                    return "served";
+                }));
+        advanceUntil(holder::isReached);
+        first.gate().open();
+        advance(Duration.ofSeconds(3));
+        var unfinished = owner.executor.operations();
+        holder.open();
+
+        assertThat(unfinished).as("the operation has ended").isEmpty();
+        assertThat(awaitResult(second)).isEqualTo("served");
+        assertThat(awaitFinalRollbacks()).extracting(Script.RollbackCall::node).startsWith("survivor");
+    }
+
     @Tag("mutations")
     @Test
     void mutationIsDetected() {
         new Mutation(
-                        "an operation competes for its lost lock with the holder that waits for it",
-                        ".*the next holder is served.*",
+                        "an operation competes for its lost lock with the holder that has undone it",
+                        ".*the operation has ended.*",
                         Mutant.of(
                                 DurableCall.class,
                                 "attempt().isLeftToRecovery ? Duration.ZERO : LOST_LOCK_WAIT",
                                 "null"))
-                .assertDetectedBy(this::nextHolderUndoesTheOperationAndGoesOn);
+                .assertDetectedBy(this::operationDoesNotQueueBehindAHolderThatUndoesIt);
     }
 }

@@ -23,9 +23,14 @@ final class SimulatedInstance extends VirtualProcess implements OperationSurroun
                     "void sleep(Duration delay) throws InterruptedException {",
                     "$0 if (scheduler instanceof VirtualProcess it) { it.sleep(delay.toNanos()); it.ensureAlive(); return; }")
             .and(
-                    Owner.class,
-                    "boolean awaitInactive(String attempt, Duration timeout) throws InterruptedException {",
-                    "$0 if (context.scheduler() instanceof VirtualProcess it) return it.await(activeAttempts.get(attempt), timeout);");
+                    GuardWait.class,
+                    "waitFor(attempt.owners());",
+                    "$0 if (components.context().scheduler() instanceof VirtualProcess it) it.await(result);")
+            // A simulated caller is its own worker
+            .and(
+                    GuardWait.class,
+                    "breakDeadlocks();",
+                    "if (!(components.context().scheduler() instanceof VirtualProcess)) $0");
 
     final ThreadLocal<SimulatedTransaction> transaction = new ThreadLocal<>();
     final SimulatedJournal journal;

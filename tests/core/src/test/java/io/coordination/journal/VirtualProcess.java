@@ -6,7 +6,6 @@ import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** The threads and the clock of one process on a {@link VirtualTimeScheduler}. Closing it kills the process. */
@@ -54,12 +53,11 @@ class VirtualProcess implements TimeSource, Scheduler {
         scheduler.sleep(tasks, nanos);
     }
 
-    boolean await(@Nullable Future<?> future, Duration timeout) {
-        long deadline = nanos() + timeout.toNanos();
-        while (future != null && !future.isDone() && nanos() < deadline) {
-            sleep(timeout.toNanos() / 10);
+    void await(Future<?> future) {
+        while (!future.isDone()) {
+            sleep(Duration.ofMillis(500).toNanos());
+            ensureAlive();
         }
-        return future == null || future.isDone();
     }
 
     void ensureAlive() {
