@@ -20,10 +20,6 @@ public record LockStatus(
         @Nullable String heldElsewhere,
         @Nullable Elsewhere elsewhere) {
 
-    public LockStatus(Resource resource, @Nullable Held held, int waiting, @Nullable String heldElsewhere) {
-        this(resource, held, waiting, heldElsewhere, null);
-    }
-
     /** A lease held by another process, with the first fencing token of its grant. */
     public record Elsewhere(ProcessId process, FencingToken token) {
 

@@ -426,7 +426,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     private LockStatus withPermitWaiters(Resource lock, @Nullable LockStatus status) {
         int callers = permits.callers(lock).size();
         return status == null
-                ? new LockStatus(lock, null, callers, null)
+                ? new LockStatus(lock, null, callers, null, null)
                 : new LockStatus(
                         lock, status.held(), status.waiting() + callers, status.heldElsewhere(), status.elsewhere());
     }

@@ -11,6 +11,7 @@ import io.coordination.lock.internal.Hold;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -71,7 +72,7 @@ final class CallLease {
      * @param running the operation that runs the rollback
      * @param maxWait the maximum wait for a new lease; null for the rollback timeout
      */
-    Lease acquireForRollback(OperationTask running, @Nullable Duration maxWait) throws InterruptedException {
+    Lease acquireForRollback(OperationCall<?> running, @Nullable Duration maxWait) throws InterruptedException {
         Lease current = heldLease;
         if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
             return current.byResource().values().stream()
@@ -81,14 +82,25 @@ final class CallLease {
                             running.leaseOwner)
                     : Leases.assign(current.reenter(), running.leaseOwner, Hold.Kind.BOUND);
         }
-        // Release without the minimum hold time, which would otherwise block the rollback
-        take().forEach(LockSets::closeAndEndMinimumHold);
+        giveUp();
+        // Rollbacks run against the order of their locks, and must not hold later ones while they wait
+        List<CallLease> spare = running.spareLeases;
+        if (!spare.isEmpty() && !spare.getLast().lockSet.resources().equals(lockSet.resources())) {
+            spare.forEach(CallLease::giveUp);
+            spare.clear();
+        }
         Duration limit = maxWait == null ? options.rollbackTimeout() : maxWait;
         Lease acquired = acquire(lockSet.withOptions(lock -> limitWait(lock, limit)), running.leaseOwner);
         heldLease = acquired;
+        spare.add(this);
         Lease forRollback = Leases.assign(acquired.reenter(), running.leaseOwner, Hold.Kind.BOUND);
         Leases.assign(acquired, running.outermostOperation().leaseOwner, Hold.Kind.KEPT);
         return forRollback;
+    }
+
+    /** Releases the lease without its minimum hold time, which would block a rollback. */
+    private void giveUp() {
+        take().forEach(LockSets::closeAndEndMinimumHold);
     }
 
     private static LockOptions limitWait(LockOptions lock, Duration maxWait) {

@@ -63,6 +63,9 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     /** The leases of nested operations that may still be rolled back. */
     private List<CallLease> retainedLeases = new ArrayList<>();
 
+    /** The leases that protect nothing any more: of undone steps, or regained. Used by the thread that runs a rollback. */
+    final List<CallLease> spareLeases = new ArrayList<>();
+
     /** The leases of enclosing calls that the journal keeps until this operation has ended. */
     final List<Lease> enclosingLeases = new ArrayList<>();
     /** Signaled when the operation is granted an execution slot. Null if no thread is waiting for that. */

@@ -29,18 +29,6 @@ public record RollbackReport(
         boolean isDurable,
         @Nullable String recoveredFrom) {
 
-    /** Creates a report for the rollback of a non-durable operation. */
-    public RollbackReport(
-            String id,
-            String name,
-            int attempts,
-            Duration took,
-            boolean timedOut,
-            @Nullable Throwable failure,
-            @Nullable Operation<?> again) {
-        this(id, name, attempts, took, timedOut, failure, again, false, null);
-    }
-
     /**
      * Runs the action once {@link #again} has succeeded.
      *
@@ -51,11 +39,5 @@ public record RollbackReport(
         if (again != null && again.body instanceof CompletionStage<?> retry) {
             Object unused = retry.thenRun(action);
         }
-    }
-
-    /** Creates a report for a rollback that will not be retried. */
-    public RollbackReport(
-            String id, String name, int attempts, Duration took, boolean timedOut, @Nullable Throwable failure) {
-        this(id, name, attempts, took, timedOut, failure, null);
     }
 }

@@ -156,6 +156,11 @@ final class UserCodeInvocation {
                 rollback.undo(context);
             } else {
                 undoUnderLease(lease, interceptor, rollback, context);
+                // The steps of a saga are undone after it, and under its lease
+                if (target.lease != null
+                        && threads.stepLock.runLocked(target.requireRun().rollbackStack.compensations::isEmpty)) {
+                    call.spareLeases.add(lease);
+                }
             }
         } catch (Throwable failure) {
             thrown = failure;

@@ -239,7 +239,7 @@ record SnapshotReader(
         Set<Resource> permitLocks = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
         return statuses.stream()
                 .map(lock -> permitLocks.contains(lock.resource())
-                        ? new LockStatus(lock.resource(), lock.held(), 0, null)
+                        ? new LockStatus(lock.resource(), lock.held(), 0, null, null)
                         : lock)
                 .filter(lock -> lock.held() != null || lock.waiting() > 0)
                 .toList();

@@ -51,8 +51,8 @@ class OperationHistoryTests {
 
     @Test
     void onlyTheFirstRollbacksAreKept() {
-        RollbackReport rollback =
-                new RollbackReport("2", "pack", 3, Duration.ofMillis(7), false, new IllegalStateException("no box"));
+        RollbackReport rollback = new RollbackReport(
+                "2", "pack", 3, Duration.ofMillis(7), false, new IllegalStateException("no box"), null, false, null);
         history.settled(failed(new IllegalStateException(), Collections.nCopies(1000, rollback)));
 
         EndedRow row = history.newestFirst().get(0);

@@ -274,7 +274,15 @@ class CoordinationOperationsAutoConfigurationTests {
                     applicationContext
                             .getBean(ApplicationEvents.class)
                             .rolledBack(new RollbackReport(
-                                    "1", "ship", 1, Duration.ZERO, false, new IllegalStateException()));
+                                    "1",
+                                    "ship",
+                                    1,
+                                    Duration.ZERO,
+                                    false,
+                                    new IllegalStateException(),
+                                    null,
+                                    false,
+                                    null));
                     notified.join();
                     await().untilAsserted(
                                     () -> assertThat(output).contains("A listener failed to handle RollbackFailed"));

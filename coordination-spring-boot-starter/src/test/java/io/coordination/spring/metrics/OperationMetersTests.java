@@ -158,7 +158,8 @@ class OperationMetersTests {
 
     @Test
     void recordedTimeIncludesRollbacks() {
-        RollbackReport rollback = new RollbackReport("1", "ship", 1, Duration.ofSeconds(3), false, null);
+        RollbackReport rollback =
+                new RollbackReport("1", "ship", 1, Duration.ofSeconds(3), false, null, null, false, null);
         meters.over(
                 report("ship", OperationOutcome.FAILED, BodyOutcome.FAILED, new IllegalStateException(), rollback),
                 new OperationObservationContext("box", "1", "ship", "ship", Priority.MEDIUM));

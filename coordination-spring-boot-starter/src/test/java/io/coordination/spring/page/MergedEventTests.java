@@ -28,8 +28,8 @@ class MergedEventTests {
         Timeline timeline = new Timeline(PageSettings.DEFAULTS, new VirtualTime());
         timeline.add("up");
         for (int i = 0; i < 20; i++) {
-            timeline.rolledBack(
-                    new RollbackReport("charge:7", "charge", 1, Duration.ZERO, false, new IllegalStateException()));
+            timeline.rolledBack(new RollbackReport(
+                    "charge:7", "charge", 1, Duration.ZERO, false, new IllegalStateException(), null, false, null));
         }
 
         assertThat(merged(timeline.latest("a", Search.ALL, 2).toArray(Event[]::new)))

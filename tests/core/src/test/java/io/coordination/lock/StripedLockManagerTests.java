@@ -57,6 +57,7 @@ class StripedLockManagerTests {
                                 LEASE.minusMillis(550),
                                 LeaseState.HELD),
                         0,
+                        null,
                         null));
 
         DistributedLockManager otherManager =
@@ -64,7 +65,7 @@ class StripedLockManagerTests {
         CompletableFuture<Lease> waiting = otherManager.acquireAsync(SEAT, OPTIONS);
         assertThat(waiting).isNotDone();
         assertThat(otherManager.locks())
-                .containsExactly(new LockStatus(SEAT, null, 1, lease.holder().toString()));
+                .containsExactly(new LockStatus(SEAT, null, 1, lease.holder().toString(), null));
         assertThat(otherManager.status(SEAT)).contains(otherManager.locks().get(0));
         assertThat(otherManager.status(Resource.named("other"))).isEmpty();
     }

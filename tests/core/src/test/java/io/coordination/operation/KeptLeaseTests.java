@@ -10,6 +10,7 @@ import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockStatus;
 import io.coordination.lock.LongWaits;
 import io.coordination.lock.Resource;
 import io.coordination.test.VirtualTime;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptLeaseTests {
 
     private static final Resource SEAT = Resource.of("seat", "1");
+    private static final Resource NEXT_SEAT = Resource.of("seat", "2");
     private static final LockOptions OPTIONS =
             LockOptions.defaults().withLease(Duration.ofSeconds(5)).withMaximumHold(Duration.ofSeconds(10));
     private static final LockOptions NO_WAIT = OPTIONS.withWaitAtMost(Duration.ZERO);
@@ -68,6 +71,54 @@ class KeptLeaseTests {
                     Objects.requireNonNull(context.lease()).ensureHeld();
                     ops.log.add("undo " + name);
                 });
+    }
+
+    /** The rival keeps the order of the locks: it has the lost first one, and waits for the second. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sagaGivesUpTheLockOfAnUndoneStepBeforeItWaitsForALostOne(boolean areBothLost) throws Exception {
+        FutureTask<String> rival =
+                new FutureTask<>(() -> locks.call(SEAT, OPTIONS, _ -> locks.call(NEXT_SEAT, OPTIONS, _ -> "served")));
+        Operation<String> second = Operation.of("second", _ -> "")
+                .withLock(NEXT_SEAT, OPTIONS)
+                .withRollback(_ -> {
+                    workers.execute(rival);
+                    while (locks.status(NEXT_SEAT).orElseThrow().waiting() == 0) {
+                        Thread.onSpinWait();
+                    }
+                    ops.log.add("undo second");
+                });
+
+        awaitReport(ops.executor.submit(Operation.of("saga", context -> {
+            context.execute(step("first", OPTIONS));
+            context.execute(second);
+            locks.revoke(SEAT);
+            if (areBothLost) {
+                locks.revoke(NEXT_SEAT);
+            }
+            throw new IllegalStateException("Failed on purpose");
+        })));
+
+        assertThat(rival.get()).isEqualTo("served");
+        assertThat(ops.log).containsSubsequence("undo second", "undo first");
+    }
+
+    @Test
+    void sagaKeepsItsOwnLockWhileItRegainsThatOfAStep() throws Exception {
+        CompletableFuture<Optional<LockStatus>> duringLastRollback = new CompletableFuture<>();
+
+        awaitReport(ops.executor.submit(Operation.of("saga", context -> {
+                    context.execute(Operation.of("first", _ -> "")
+                            .withLock(NEXT_SEAT, OPTIONS)
+                            .withRollback(_ -> duringLastRollback.complete(locks.status(SEAT))));
+                    context.execute(Operation.of("second", _ -> "").withRollback(_ -> {}));
+                    locks.revoke(NEXT_SEAT);
+                    throw new IllegalStateException("Failed on purpose");
+                })
+                .withLock(SEAT, OPTIONS)
+                .withRollback(_ -> {})));
+
+        assertThat(duringLastRollback.get().map(LockStatus::held)).isPresent();
     }
 
     @Test

@@ -90,7 +90,7 @@ class ApplicationEventsTests {
     }
 
     private static RollbackReport rollbackReport(boolean timedOut) {
-        return new RollbackReport("ship#1", "ship", 1, Duration.ofSeconds(30), timedOut, null);
+        return new RollbackReport("ship#1", "ship", 1, Duration.ofSeconds(30), timedOut, null, null, false, null);
     }
 
     private void receive(Object event) {
