@@ -35,6 +35,7 @@ abstract class CoreRules {
                         "java..",
                         "javax.crypto..",
                         "javax.net.ssl..",
+                        "javax.sql",
                         "org.slf4j..",
                         "org.jspecify..",
                         "com.fasterxml.jackson.annotation",

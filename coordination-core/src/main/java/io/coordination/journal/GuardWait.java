@@ -42,7 +42,7 @@ final class GuardWait extends Wait {
         Scheduler.Scheduled timeout = components
                 .context()
                 .schedule(
-                        Recovery.CALLER_TIMEOUT,
+                        Takeover.CALLER_TIMEOUT,
                         () -> wait.failAsUnfinished("of its last holder", "The rollback is still running."));
         Object unused = wait.result.whenComplete((_, _) -> {
             wait.close();

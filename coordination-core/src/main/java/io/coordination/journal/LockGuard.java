@@ -109,7 +109,7 @@ final class LockGuard implements LeaseListener {
                 leases.forEach(Lease::close);
                 heldLeases.values().forEach(LockSets::closeAndEndMinimumHold);
                 heldLeases.clear();
-                if (unfinished.active() != null || !takeover.awaitLocks(needed, heldLeases, wait)) {
+                if (unfinished.active() != null || !takeover.awaitLocks(needed, heldLeases, wait.owners, wait.result)) {
                     return unfinished;
                 }
             }

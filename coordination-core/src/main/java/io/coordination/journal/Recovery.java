@@ -42,9 +42,6 @@ final class Recovery {
     /** The number of unreadable attempts that are read again on each poll. */
     private static final int UNKNOWN_PAGE_SIZE = 20;
 
-    /** The maximum time that a caller waits for the rollbacks of other operations. */
-    static final Duration CALLER_TIMEOUT = Duration.ofSeconds(30);
-
     private static final Duration STATISTICS_MAX_AGE = Duration.ofMinutes(2);
 
     private final JournalContext context;
@@ -251,7 +248,7 @@ final class Recovery {
         var rollback = new FutureTask<>(() -> callWithinOperation(caller, () -> takeover.undoOrphan(attempt)));
         context.workers().execute(rollback);
         try {
-            return rollback.get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS) instanceof Takeover.Closed;
+            return rollback.get(Takeover.CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS) instanceof Takeover.Closed;
         } catch (ExecutionException | TimeoutException failure) {
             log.debug(
                     "The operation {} was not recovered",

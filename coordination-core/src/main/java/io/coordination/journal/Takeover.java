@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -33,6 +34,9 @@ import org.slf4j.event.Level;
 final class Takeover {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /** The maximum time that a caller waits for the rollbacks of other operations. */
+    static final Duration CALLER_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration INDEFINITE_DELAY = Duration.ofDays(3_650);
     private static final Outcome CLOSED = new Closed();
@@ -289,14 +293,15 @@ final class Takeover {
         return acquire(locks, heldLeases, Duration.ZERO);
     }
 
-    /** Waits for the locks in the common order, on behalf of a caller and for as long as it waits. */
-    boolean awaitLocks(Set<Resource> locks, Map<Resource, Lease> heldLeases, GuardWait caller)
+    /** Waits for the locks in the common order, on behalf of a caller's owners and until its wait ends. */
+    boolean awaitLocks(
+            Set<Resource> locks, Map<Resource, Lease> heldLeases, List<LeaseOwner> caller, CompletableFuture<?> end)
             throws InterruptedException {
-        List<Runnable> exits = caller.owners.stream().map(LeaseOwner::enter).toList();
+        List<Runnable> exits = caller.stream().map(LeaseOwner::enter).toList();
         RunningBody waiting = new RunningBody();
-        Object unused = caller.result.whenComplete((_, _) -> waiting.interrupt());
+        Object unused = end.whenComplete((_, _) -> waiting.interrupt());
         try {
-            return acquire(LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, Recovery.CALLER_TIMEOUT);
+            return acquire(LockSet.of(locks, LockOptions.defaults()).resources(), heldLeases, CALLER_TIMEOUT);
         } finally {
             waiting.leave();
             exits.forEach(Runnable::run);

@@ -2,7 +2,6 @@ package io.coordination.operation;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockSet;
 import io.coordination.lock.LockSets;
@@ -70,11 +69,13 @@ final class CallLease {
      * it was kept, and acquires a new lease if it was lost or released by the body.
      *
      * @param running the operation that runs the rollback
+     * @param spare its leases that protect nothing any more
      * @param maxWait the maximum wait for a new lease; null for the rollback timeout
      */
-    Lease acquireForRollback(OperationCall<?> running, @Nullable Duration maxWait) throws InterruptedException {
+    Lease acquireForRollback(OperationTask running, List<CallLease> spare, @Nullable Duration maxWait)
+            throws InterruptedException {
         Lease current = heldLease;
-        if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
+        if (current != null && isHeld(current)) {
             return current.byResource().values().stream()
                             .allMatch(each -> each instanceof FenceableLease known && known.isRetained())
                     ? acquire(
@@ -82,15 +83,19 @@ final class CallLease {
                             running.leaseOwner)
                     : Leases.assign(current.reenter(), running.leaseOwner, Hold.Kind.BOUND);
         }
-        giveUp();
+        // The locks before the first lost one are kept, and entered again
+        Stream.ofNullable(current)
+                .flatMap(group -> group.byResource().values().stream())
+                .dropWhile(CallLease::isHeld)
+                .forEach(LockSets::closeAndEndMinimumHold);
         // Rollbacks run against the order of their locks, and must not hold later ones while they wait
-        List<CallLease> spare = running.spareLeases;
         if (!spare.isEmpty() && !spare.getLast().lockSet.resources().equals(lockSet.resources())) {
-            spare.forEach(CallLease::giveUp);
+            spare.stream().flatMap(CallLease::take).forEach(LockSets::closeAndEndMinimumHold);
             spare.clear();
         }
         Duration limit = maxWait == null ? options.rollbackTimeout() : maxWait;
         Lease acquired = acquire(lockSet.withOptions(lock -> limitWait(lock, limit)), running.leaseOwner);
+        take().forEach(Lease::close);
         heldLease = acquired;
         spare.add(this);
         Lease forRollback = Leases.assign(acquired.reenter(), running.leaseOwner, Hold.Kind.BOUND);
@@ -98,9 +103,8 @@ final class CallLease {
         return forRollback;
     }
 
-    /** Releases the lease without its minimum hold time, which would block a rollback. */
-    private void giveUp() {
-        take().forEach(LockSets::closeAndEndMinimumHold);
+    private static boolean isHeld(Lease lease) {
+        return !lease.remaining().isZero();
     }
 
     private static LockOptions limitWait(LockOptions lock, Duration maxWait) {

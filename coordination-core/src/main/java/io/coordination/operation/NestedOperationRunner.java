@@ -52,10 +52,9 @@ record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, Sl
         });
     }
 
-    private Admission awaitAdmission(OperationCall<?> call, OperationCall<?> outer, Admission first)
+    private Admission awaitAdmission(OperationCall<?> call, OperationCall<?> outer, Admission admission)
             throws InterruptedException {
         LeaseOwner thread = LeaseOwner.ofThread();
-        Admission admission = first;
         try {
             while (admission instanceof Admission.Blocked(Blocker blocker)) {
                 log.debug("{} cannot start within {} yet: {}", call, outer, blocker);

@@ -27,19 +27,6 @@ public record RollbackContext(
         @Nullable Lease lease,
         String attemptId) {
 
-    /** Creates the context for a non-durable operation, whose attempt id equals its id. */
-    public RollbackContext(
-            String id,
-            String name,
-            Reason reason,
-            BodyOutcome body,
-            @Nullable Throwable cause,
-            @Nullable Object result,
-            int attempt,
-            @Nullable Lease lease) {
-        this(id, name, reason, body, cause, result, attempt, lease, id);
-    }
-
     RollbackContext withLease(Lease heldLease) {
         return new RollbackContext(id, name, reason, body, cause, result, attempt, heldLease, attemptId);
     }

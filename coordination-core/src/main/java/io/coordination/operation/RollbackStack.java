@@ -68,7 +68,8 @@ final class RollbackStack {
                         cause,
                         compensation.result(),
                         attempt,
-                        null));
+                        null,
+                        task.id));
         return lastAttempt;
     }
 

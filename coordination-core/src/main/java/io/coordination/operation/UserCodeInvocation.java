@@ -216,7 +216,7 @@ final class UserCodeInvocation {
         Duration maxWait = interceptor == null ? null : interceptor.lostLockWait();
         Lease lease;
         try {
-            lease = callLease.acquireForRollback(call, maxWait);
+            lease = callLease.acquireForRollback(call, call.spareLeases, maxWait);
         } catch (LockNotAcquiredException notAcquired) {
             if (interceptor == null
                     || maxWait == null

@@ -10,6 +10,7 @@ import io.coordination.lock.FencingToken;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockSet;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.LongWaits;
 import io.coordination.lock.Resource;
@@ -101,6 +102,27 @@ class KeptLeaseTests {
 
         assertThat(rival.get()).isEqualTo("served");
         assertThat(ops.log).containsSubsequence("undo second", "undo first");
+    }
+
+    @Test
+    void rollbackKeepsTheLocksBeforeTheLostOne() throws Exception {
+        CompletableFuture<Lease> inBody = new CompletableFuture<>();
+        CompletableFuture<Boolean> hasSameGrant = new CompletableFuture<>();
+        Operation<Boolean> both = Operation.of(
+                        "both", context -> inBody.complete(context.lease().orElseThrow()))
+                .withLocks(LockSet.of(List.of(SEAT, NEXT_SEAT), OPTIONS))
+                .withRollback(context -> hasSameGrant.complete(Objects.requireNonNull(context.lease())
+                        .token()
+                        .equals(inBody.join().token())));
+
+        awaitReport(ops.executor.submit(Operation.of("saga", context -> {
+            context.execute(both);
+            locks.revoke(NEXT_SEAT);
+            throw new IllegalStateException("Failed on purpose");
+        })));
+
+        assertThat(hasSameGrant).isCompletedWithValue(true);
+        assertThat(locks.locks()).isEmpty();
     }
 
     @Test

@@ -38,6 +38,7 @@ final class RareCallers {
                 List.of(MEET, new Step.Deposit(1, true)));
         Step durableUnderLock =
                 new Step.Call(Declaration.of(NONE, LOCK), 0, List.of(0), List.of(keyed(0, OPERATION, DURABLE), MEET));
+        Step sagaUnderLock = new Step.Call(Declaration.of(NONE, LOCK), 0, List.of(0), List.of(saga(saga(THROW))));
         return List.of(
                 program(ALONE, saga(step(0), lostLease)),
                 program(ALONE, transaction(step(0), keyed(0, OPERATION), lostLease)),
@@ -69,7 +70,8 @@ final class RareCallers {
                 program(DISORDERED, saga(key(0), MEET, key(1)), transaction(key(1), MEET, key(0))),
                 program(DISORDERED, saga(key(0), MEET, step(0)), transaction(step(0), MEET, key(0))),
                 crowd(transaction(step(0), THROW)),
-                crowd(transaction(key(0), THROW)));
+                crowd(transaction(key(0), THROW)),
+                crowd(transaction(sagaUnderLock)));
     }
 
     private static ConcurrentProgram program(Kind kind, Step... callers) {
