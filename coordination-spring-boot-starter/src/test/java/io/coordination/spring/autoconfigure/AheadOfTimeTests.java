@@ -184,7 +184,8 @@ class AheadOfTimeTests {
             }
         }
         // These are never loaded by name, except Mockito, which does not work in a native image
-        names.removeIf(name -> name.matches(".*\\.(ExecutableValidator|Flow|Flux|Mockito|Transactional|Unit|Wrapped)"));
+        names.removeIf(name ->
+                name.matches(".*\\.(ExecutableValidator|Flow|Flux|Mockito|Shutdown|Transactional|Unit|Wrapped)"));
         assertThat(names)
                 .filteredOn(name -> ClassUtils.isPresent(name, null))
                 .isNotEmpty()
