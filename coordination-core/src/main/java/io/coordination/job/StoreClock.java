@@ -18,7 +18,7 @@ final class StoreClock {
     private Duration shift = Duration.ZERO;
 
     StoreClock(Moment start) {
-        origin = Instant.EPOCH.plus(start.micros(), ChronoUnit.MICROS).minusNanos(start.nanos());
+        origin = start.instant().minusNanos(start.nanos());
     }
 
     /**

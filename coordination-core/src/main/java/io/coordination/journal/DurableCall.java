@@ -27,7 +27,7 @@ final class DurableCall implements JournaledInterceptor {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
+    private static final Duration LOST_LOCK_WAIT = Duration.ofSeconds(1);
     private static final Fingerprint NO_FINGERPRINT = new Fingerprint("", "", portable -> false);
 
     private final InterceptedCall call;

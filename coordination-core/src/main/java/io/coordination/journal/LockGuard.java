@@ -6,6 +6,7 @@ import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockDeadlockException;
 import io.coordination.lock.LockSets;
 import io.coordination.lock.Resource;
+import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.LeaseListener;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
@@ -57,34 +58,34 @@ final class LockGuard implements LeaseListener {
         }
         JournalContext context = components.context();
         OperationContext caller = context.executor().get().current().orElse(null);
-        GuardWait wait =
-                GuardWait.begin(components, leases.getFirst(), waiting, waiting.isEmpty() ? null : poolChecks.get());
+        NextHolder holder = new NextHolder(
+                components, (FenceableLease) leases.getFirst(), waiting, waiting.isEmpty() ? null : poolChecks.get());
         context.workers().execute(() -> {
             try {
-                decide(undoOpenAttempts(leases, caller, wait), leases, wait);
+                decide(undoOpenAttempts(leases, caller, holder), leases, holder);
             } catch (LeaseLostException | LockDeadlockException | CancellationException ex) {
-                wait.result.completeExceptionally(ex);
+                holder.result.completeExceptionally(ex);
             } catch (Exception | Error failure) {
-                wait.failAsUnavailable(
+                holder.failAsUnavailable(
                         failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure));
             }
         });
-        return wait.result;
+        return holder.result;
     }
 
-    private static void decide(Takeover.@Nullable UnfinishedAttempt unfinished, List<Lease> leases, GuardWait wait) {
+    private static void decide(Takeover.@Nullable UnfinishedAttempt unfinished, List<Lease> leases, NextHolder holder) {
         if (unfinished == null) {
-            wait.result.complete(leases.stream().noneMatch(lease -> lease.state() == LeaseState.RELEASED));
+            holder.result.complete(leases.stream().noneMatch(lease -> lease.state() == LeaseState.RELEASED));
         } else if (unfinished.active() != null) {
-            wait.retryAfter(unfinished.active());
+            holder.retryAfter(unfinished.active());
         } else {
-            wait.failAsUnfinished(unfinished.operationId(), unfinished.problem());
+            holder.failAsUnfinished(unfinished.operationId(), unfinished.problem());
         }
     }
 
     /** May release the leases, which the caller must then acquire again. */
     private Takeover.@Nullable UnfinishedAttempt undoOpenAttempts(
-            List<Lease> leases, @Nullable OperationContext caller, GuardWait wait) throws Exception {
+            List<Lease> leases, @Nullable OperationContext caller, NextHolder holder) throws Exception {
         Set<String> ownAttempts = ownAttemptIds(caller);
         if (takeover.attemptsHoldingLocks(leases.stream().map(Lease::resource).toList(), ownAttempts)
                 .isEmpty()) {
@@ -92,15 +93,15 @@ final class LockGuard implements LeaseListener {
         }
         // Reenter the leases, because the caller may stop waiting while the rollback still needs the locks
         Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
-        List<LeaseOwner> worker = List.of(LeaseOwner.ofThread());
         Set<Resource> needed = new HashSet<>();
         try {
             leases.forEach(lease -> heldLeases.put(lease.resource(), lease.reenter()));
             while (true) {
-                wait.waitFor(() -> worker);
-                Takeover.UnfinishedAttempt unfinished =
-                        Recovery.callWithinOperation(caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts));
-                wait.waitFor(List::of);
+                Takeover.UnfinishedAttempt unfinished;
+                try (var _ = holder.waitForCallingThread()) {
+                    unfinished = Recovery.callWithinOperation(
+                            caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts));
+                }
                 if (unfinished == null || unfinished.active() == null && !needed.addAll(unfinished.neededLocks())) {
                     return unfinished;
                 }
@@ -109,7 +110,8 @@ final class LockGuard implements LeaseListener {
                 leases.forEach(Lease::close);
                 heldLeases.values().forEach(LockSets::closeAndEndMinimumHold);
                 heldLeases.clear();
-                if (unfinished.active() != null || !takeover.awaitLocks(needed, heldLeases, wait.owners, wait.result)) {
+                if (unfinished.active() != null
+                        || !takeover.awaitLocks(needed, heldLeases, holder.owners, holder.result)) {
                     return unfinished;
                 }
             }

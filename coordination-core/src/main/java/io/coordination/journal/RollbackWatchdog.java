@@ -28,7 +28,7 @@ final class RollbackWatchdog implements AutoCloseable {
         this.timeout = context.schedule(step.rollbackTimeout(), () -> onTimeout.accept(runningBody, problem));
         this.stopGuard = new PoolGuard(
                         step.operationId(),
-                        step.rollbackTimeout(),
+                        step.rollbackTimeout().dividedBy(2),
                         context::schedule,
                         owner::startedAttemptCount,
                         wait -> owner.isGuarded.test(

@@ -7,8 +7,6 @@ import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -215,7 +213,7 @@ final class EffectRunner {
                 waiter.resource,
                 waiter.holder,
                 grant.token(),
-                Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
+                grant.grantedAt.instant(),
                 grant.heldFor(),
                 loss == null ? null : loss.reason())));
     }

@@ -20,7 +20,6 @@ final class Placeholder extends Waiter {
     Placeholder(Permit permit, Waiter caller, Moment now) {
         super(
                 permit.resource(),
-                permit.resource(),
                 caller.options.withWaitAtMost(LockOptions.LONGEST).withMinimumHold(Duration.ZERO),
                 caller.holder,
                 caller.ticket,

@@ -58,7 +58,7 @@ final class ResourceLock {
     // ---- steps
 
     Waiter acquire(LockOptions options, Holder holder, Moment now) {
-        return acquire(new Waiter(resource, resource, options, holder, tickets.next(now), now), now);
+        return acquire(new Waiter(resource, options, holder, tickets.next(now), now), now);
     }
 
     Waiter acquire(Waiter waiter, Moment now) {

@@ -9,8 +9,6 @@ import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -287,7 +285,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
         if (refusal == null && options.permits() == 1) {
             return stripe(resource).step(resource, (lock, now) -> acquireStep(lock, options, now));
         }
-        Waiter waiter = new Waiter(resource, resource, options, holder(), new Ticket(0, tickets.process()), time.now());
+        Waiter waiter = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), time.now());
         if (refusal == null) {
             permits.add(waiter);
         } else {
@@ -444,7 +442,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
         return new LockStatus.Held(
                 grant.waiter.holder,
                 grant.token(),
-                Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
+                grant.grantedAt.instant(),
                 Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
                 hold != null && grant.isHoldDelegatedToStore() ? hold.remaining(now) : grant.storeLease.remaining(now),
                 grant.hasEnded() ? LeaseState.RELEASED : grant.state());

@@ -34,6 +34,10 @@ class Waiter extends CompletableFuture<WaitOutcome> {
     /** Completes if the first attempt ends without a grant. */
     final CompletableFuture<Boolean> waiting = new CompletableFuture<>();
 
+    Waiter(Resource resource, LockOptions options, Holder holder, Ticket ticket, Moment startedAt) {
+        this(resource, resource, options, holder, ticket, startedAt);
+    }
+
     /** Creates a waiter that represents the caller as the holder of one permit. */
     Waiter(Waiter caller, Resource permit) {
         this(permit, caller.resource, caller.options, caller.holder, caller.ticket, caller.startedAt);
@@ -41,7 +45,13 @@ class Waiter extends CompletableFuture<WaitOutcome> {
         this.thread = caller.thread;
     }
 
-    Waiter(Resource resource, Resource requested, LockOptions options, Holder holder, Ticket ticket, Moment startedAt) {
+    private Waiter(
+            Resource resource,
+            Resource requested,
+            LockOptions options,
+            Holder holder,
+            Ticket ticket,
+            Moment startedAt) {
         this.resource = resource;
         this.requested = requested;
         this.options = options;

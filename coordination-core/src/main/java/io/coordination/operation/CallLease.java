@@ -69,7 +69,7 @@ final class CallLease {
      * it was kept, and acquires a new lease if it was lost or released by the body.
      *
      * @param running the operation that runs the rollback
-     * @param spare its leases that protect nothing any more
+     * @param spare the leases of its steps that are undone
      * @param maxWait the maximum wait for a new lease; null for the rollback timeout
      */
     Lease acquireForRollback(OperationTask running, List<CallLease> spare, @Nullable Duration maxWait)
@@ -89,7 +89,7 @@ final class CallLease {
                 .dropWhile(CallLease::isHeld)
                 .forEach(LockSets::closeAndEndMinimumHold);
         // Rollbacks run against the order of their locks, and must not hold later ones while they wait
-        if (!spare.isEmpty() && !spare.getLast().lockSet.resources().equals(lockSet.resources())) {
+        if (!spare.isEmpty() && !spare.getLast().holds(lockSet)) {
             spare.stream().flatMap(CallLease::take).forEach(LockSets::closeAndEndMinimumHold);
             spare.clear();
         }
@@ -97,10 +97,14 @@ final class CallLease {
         Lease acquired = acquire(lockSet.withOptions(lock -> limitWait(lock, limit)), running.leaseOwner);
         take().forEach(Lease::close);
         heldLease = acquired;
-        spare.add(this);
         Lease forRollback = Leases.assign(acquired.reenter(), running.leaseOwner, Hold.Kind.BOUND);
         Leases.assign(acquired, running.outermostOperation().leaseOwner, Hold.Kind.KEPT);
         return forRollback;
+    }
+
+    private boolean holds(LockSet locks) {
+        Lease current = heldLease;
+        return current != null && isHeld(current) && lockSet.resources().equals(locks.resources());
     }
 
     private static boolean isHeld(Lease lease) {

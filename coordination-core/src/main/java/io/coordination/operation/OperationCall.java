@@ -53,7 +53,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     final StepLock stepLock;
     final @Nullable CallLease lease;
 
-    private final long submittedMicros;
+    private final Moment submitted;
 
     private final ResultFuture<T> result = new ResultFuture<>(this, Milestone.CALLER_NOTIFIED);
 
@@ -63,8 +63,10 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     /** The leases of nested operations that may still be rolled back. */
     private List<CallLease> retainedLeases = new ArrayList<>();
 
-    /** The leases that protect nothing any more: of undone steps, or regained. Used by the thread that runs a rollback. */
+    /** The leases of the steps that are wholly undone. Used by the thread that runs a rollback, as is the next field. */
     final List<CallLease> spareLeases = new ArrayList<>();
+
+    private @Nullable OperationTask lastUndone;
 
     /** The leases of enclosing calls that the journal keeps until this operation has ended. */
     final List<Lease> enclosingLeases = new ArrayList<>();
@@ -108,7 +110,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         this.runner = runner;
         this.stepLock = stepLock;
         this.lease = lease;
-        this.submittedMicros = now.micros();
+        this.submitted = now;
     }
 
     @Override
@@ -143,7 +145,7 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
     }
 
     OperationStatus status(Moment now) {
-        return OperationReports.createStatus(this, submittedMicros, thread, now);
+        return OperationReports.createStatus(this, submitted, thread, now);
     }
 
     @Override
@@ -354,6 +356,14 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
                 .forEach(kept::add);
         kept.forEach(each -> Leases.assign(each, keeper, Hold.Kind.KEPT));
         return () -> kept.forEach(each -> FenceableLease.forEach(each, FenceableLease::announce));
+    }
+
+    /** The steps of an inner saga are undone one after another, so a rollback outside it shows that it is finished. */
+    void beginRollbackOf(OperationTask target) {
+        for (OperationTask left = lastUndone; left != null && !target.isWithin(left); left = left.outer) {
+            Stream.ofNullable(((OperationCall<?>) left).lease).forEach(spareLeases::add);
+        }
+        lastUndone = target;
     }
 
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */

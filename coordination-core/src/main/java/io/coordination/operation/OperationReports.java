@@ -2,8 +2,6 @@ package io.coordination.operation;
 
 import io.coordination.time.Moment;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +30,10 @@ final class OperationReports {
                 completion.failure(),
                 run == null ? List.of() : run.rollbackStack.reports,
                 task.outer == null ? null : task.outer.id,
-                toInstant(now.micros()));
+                now.instant());
     }
 
-    static OperationStatus createStatus(OperationTask task, long submittedMicros, @Nullable String thread, Moment now) {
+    static OperationStatus createStatus(OperationTask task, Moment submitted, @Nullable String thread, Moment now) {
         OperationRun run = task.run;
         return new OperationStatus(
                 task.id,
@@ -43,7 +41,7 @@ final class OperationReports {
                 task.operation.key(),
                 task.priority,
                 stateOf(task),
-                toInstant(submittedMicros),
+                submitted.instant(),
                 waitTimeOf(task, now),
                 run == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, now.nanos() - run.startedAt)),
                 listUnfinishedDependencies(task),
@@ -95,9 +93,5 @@ final class OperationReports {
     static Duration waitTimeOf(OperationTask task, Moment now) {
         long until = task.run == null ? now.nanos() : task.run.startedAt;
         return Duration.ofNanos(Math.max(0, until - task.submittedAt));
-    }
-
-    private static Instant toInstant(long micros) {
-        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 }

@@ -8,7 +8,6 @@ import io.coordination.operation.RollbackContext.Reason;
 import io.coordination.operation.RollbackStack.Compensation;
 import io.coordination.time.Alarm;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +180,7 @@ final class OperationRun {
         }
         shouldRetryAfterRollback = false;
         if (task.operation.rollback() != null && body != BodyOutcome.NOT_STARTED && !task.needsNoRollback) {
-            addCompensation(new Compensation(task, body, result));
+            addRollbackOf(this);
         }
         return startNextRollback(now);
     }
@@ -371,16 +370,15 @@ final class OperationRun {
      * adoption.
      */
     void adopt(OperationRun nested) {
-        List<Compensation> compensations = new ArrayList<>(nested.rollbackStack.compensations);
+        rollbackStack.compensations.addAll(nested.rollbackStack.compensations);
         Operation<?> operation = nested.task.operation;
         if (operation.rollback() != null || operation.id() != null) {
-            compensations.add(new Compensation(nested.task, nested.body, nested.result));
+            addRollbackOf(nested);
         }
-        compensations.forEach(this::addCompensation);
     }
 
-    private void addCompensation(Compensation compensation) {
-        rollbackStack.compensations.add(compensation);
+    private void addRollbackOf(OperationRun run) {
+        rollbackStack.compensations.add(new Compensation(run.task, run.body, run.result));
     }
 
     /** Ends the run without waiting for the body or the rollback, because the executor is closed. */

@@ -45,11 +45,8 @@ final class RollbackStack {
         runCount = 0;
         startedAt = now;
         isStopped = false;
-        deadline = Alarm.NEVER;
         current = compensations.isEmpty() ? null : compensations.removeLast();
-        if (current != null) {
-            deadline = Alarm.after(now, options().rollbackTimeout());
-        }
+        deadline = current == null ? Alarm.NEVER : Alarm.after(now, options().rollbackTimeout());
         return current != null;
     }
 

@@ -150,17 +150,13 @@ final class UserCodeInvocation {
         Runnable restoreTransaction = target.surrounding.transactions().leaveEnded();
         Scope scope = enterContext(target);
         try {
+            call.beginRollbackOf(target);
             CallLease lease = target.nearestLease();
             if (lease == null) {
                 hasStarted = true;
                 rollback.undo(context);
             } else {
                 undoUnderLease(lease, interceptor, rollback, context);
-                // The steps of a saga are undone after it, and under its lease
-                if (target.lease != null
-                        && threads.stepLock.runLocked(target.requireRun().rollbackStack.compensations::isEmpty)) {
-                    call.spareLeases.add(lease);
-                }
             }
         } catch (Throwable failure) {
             thrown = failure;

@@ -1,5 +1,8 @@
 package io.coordination.time;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
 /**
  * One reading of both clocks of this machine.
  *
@@ -17,5 +20,10 @@ public record Moment(long nanos, long micros) {
      */
     public long nanosSince(Moment earlier) {
         return Math.max(nanos - earlier.nanos, (micros - earlier.micros) * 1_000);
+    }
+
+    /** {@return the reading of the wall clock} */
+    public Instant instant() {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 }

@@ -15,12 +15,12 @@ import java.util.function.Predicate;
  * Watches a rollback. Callers that wait within their transactions can hold all connections, while the rollback holds
  * their lock and needs a connection. The guard then refuses them.
  *
- * @param timeout that of the rollback
+ * @param doubt how long a rollback is assumed to need no connection, unless its thread asks for one
  * @param progress changes as long as connections are released
  */
 public record PoolGuard(
         String id,
-        Duration timeout,
+        Duration doubt,
         BiFunction<Duration, Runnable, Scheduler.Scheduled> timer,
         LongSupplier progress,
         Predicate<Wait> isSuspect) {
@@ -37,22 +37,22 @@ public record PoolGuard(
     /** Watches the rollback on the calling thread. Returns the action that ends this, on the same thread. */
     public Runnable start() {
         RunningBody rollback = new RunningBody();
-        Scheduler.Scheduled first = timer.apply(
-                PATIENCE, () -> check(rollback, -1, timeout.dividedBy(2).minus(PATIENCE)));
+        Scheduler.Scheduled first = timer.apply(PATIENCE, () -> check(rollback, -1, doubt.minus(PATIENCE)));
         return () -> {
             rollback.leave();
             first.cancel();
         };
     }
 
-    /** @param doubt how much longer a rollback that waits for anything else is assumed to need no connection */
-    private void check(RunningBody rollback, long lastProgress, Duration doubt) {
+    private void check(RunningBody rollback, long lastProgress, Duration doubtLeft) {
         if (rollback.hasEnded()) {
             return;
         }
         long current = progress.getAsLong();
         // A pool does not say who waits for it, and that may be a thread to which the rollback has handed its work
-        if (current == lastProgress && !WAITS.isEmpty() && (doubt.isNegative() || rollback.isAskingForConnection())) {
+        if (current == lastProgress
+                && !WAITS.isEmpty()
+                && (doubtLeft.isNegative() || rollback.isAskingForConnection())) {
             String explanation =
                     "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
                             + LogText.of(id)
@@ -63,6 +63,6 @@ public record PoolGuard(
                 }
             });
         }
-        var _ = timer.apply(INTERVAL, () -> check(rollback, current, doubt.minus(INTERVAL)));
+        var _ = timer.apply(INTERVAL, () -> check(rollback, current, doubtLeft.minus(INTERVAL)));
     }
 }

@@ -6,7 +6,6 @@ import io.coordination.spring.actuate.MessagesReport.DeadLetterRow;
 import io.coordination.spring.actuate.MessagesReport.SkippedRow;
 import io.coordination.time.TimeSource;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -53,6 +52,6 @@ public final class MessageHistory implements MessageObserver {
     }
 
     private Instant now() {
-        return Instant.EPOCH.plus(time.now().micros(), ChronoUnit.MICROS);
+        return time.now().instant();
     }
 }

@@ -18,7 +18,7 @@ public class GrantStress {
         Ticket ticket = new Ticket(1, new ProcessId("stress", 1));
         LockOptions options = LockOptions.defaults();
         Holder holder = new Holder(ticket.owner(), "stress");
-        Waiter waiter = new Waiter(Resource.named("seat"), Resource.named("seat"), options, holder, ticket, now);
+        Waiter waiter = new Waiter(Resource.named("seat"), options, holder, ticket, now);
         StoreLease storeLease = new StoreLease(ticket, options.lease(), 1, now);
         return new Grant(waiter, storeLease, now);
     }

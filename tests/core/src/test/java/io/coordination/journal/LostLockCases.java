@@ -38,6 +38,18 @@ abstract class LostLockCases extends Scenario {
     }
 
     @Test
+    void nextHolderThatTriesOnceDoesNotWaitLongForAnOperationThatHangs() {
+        blockAt("owner charges", () -> buy("first"));
+        assertThat(owner.locks.revoke(PRODUCT)).isPresent();
+
+        CompletableFuture<String> second = runAsync(owner, () -> buy("second"));
+        advance(Duration.ofSeconds(6));
+
+        assertThat(second).isDone();
+        assertFails(DurableOperationException.Reason.UNFINISHED, () -> awaitResult(second));
+    }
+
+    @Test
     void operationDoesNotQueueBehindAHolderThatUndoesIt() {
         BlockedCall first = blockAt("owner charges", () -> buy("first"));
         assertThat(owner.locks.revoke(PRODUCT)).isPresent();

@@ -23,14 +23,9 @@ final class SimulatedInstance extends VirtualProcess implements OperationSurroun
                     "void sleep(Duration delay) throws InterruptedException {",
                     "$0 if (scheduler instanceof VirtualProcess it) { it.sleep(delay.toNanos()); it.ensureAlive(); return; }")
             .and(
-                    GuardWait.class,
-                    "waitFor(attempt.owners());",
-                    "$0 if (components.context().scheduler() instanceof VirtualProcess it) it.await(result);")
-            // A simulated caller is its own worker
-            .and(
-                    GuardWait.class,
-                    "breakDeadlocks();",
-                    "if (!(components.context().scheduler() instanceof VirtualProcess)) $0");
+                    NextHolder.class,
+                    "wait.breakDeadlocks();",
+                    "if (components.context().scheduler() instanceof VirtualProcess it) it.await(result); else $0");
 
     final ThreadLocal<SimulatedTransaction> transaction = new ThreadLocal<>();
     final SimulatedJournal journal;

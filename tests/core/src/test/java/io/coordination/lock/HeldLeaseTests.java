@@ -234,7 +234,7 @@ class HeldLeaseTests extends ScriptedLockTestSupport {
     }
 
     private static Waiter unknownWaiter(Grant grant, Moment now) {
-        return new Waiter(grant.waiter.resource, grant.waiter.requested, OPTIONS, HOLDER, UNKNOWN_TICKET, now);
+        return new Waiter(grant.waiter.resource, OPTIONS, HOLDER, UNKNOWN_TICKET, now);
     }
 
     /** One event that can happen to a lock. */

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock that a saga keeps belongs to that saga. These are the cases with threads, which generated programs lack. */
@@ -76,23 +77,23 @@ class KeptLeaseTests {
 
     /** The rival keeps the order of the locks: it has the lost first one, and waits for the second. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void sagaGivesUpTheLockOfAnUndoneStepBeforeItWaitsForALostOne(boolean areBothLost) throws Exception {
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void sagaGivesUpTheLockOfAnUndoneStepBeforeItWaitsForALostOne(boolean areBothLost, boolean isInnerSaga)
+            throws Exception {
         FutureTask<String> rival =
                 new FutureTask<>(() -> locks.call(SEAT, OPTIONS, _ -> locks.call(NEXT_SEAT, OPTIONS, _ -> "served")));
-        Operation<String> second = Operation.of("second", _ -> "")
-                .withLock(NEXT_SEAT, OPTIONS)
-                .withRollback(_ -> {
-                    workers.execute(rival);
-                    while (locks.status(NEXT_SEAT).orElseThrow().waiting() == 0) {
-                        Thread.onSpinWait();
-                    }
-                    ops.log.add("undo second");
-                });
+        Operation<String> second = Operation.of("second", _ -> "").withRollback(_ -> {
+            workers.execute(rival);
+            while (locks.status(NEXT_SEAT).orElseThrow().waiting() == 0) {
+                Thread.onSpinWait();
+            }
+            ops.log.add("undo second");
+        });
 
         awaitReport(ops.executor.submit(Operation.of("saga", context -> {
             context.execute(step("first", OPTIONS));
-            context.execute(second);
+            context.execute((isInnerSaga ? Operation.of("inner", inner -> inner.execute(second)) : second)
+                    .withLock(NEXT_SEAT, OPTIONS));
             locks.revoke(SEAT);
             if (areBothLost) {
                 locks.revoke(NEXT_SEAT);

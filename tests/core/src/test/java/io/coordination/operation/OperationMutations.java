@@ -135,8 +135,8 @@ final class OperationMutations {
                         ".*is undone out of order",
                         Mutant.of(
                                 OperationRun.class,
-                                "compensations.forEach(",
-                                "java.util.Collections.reverse(compensations = new ArrayList<>(compensations)); $0")),
+                                "addAll(nested.rollbackStack.compensations)",
+                                "addAll(nested.rollbackStack.compensations.reversed())")),
                 new Mutation(
                         "a step that is undone after its transaction is not awaited",
                         "a rollback runs while a nested operation is still running.*|a key was not released",
@@ -187,9 +187,7 @@ final class OperationMutations {
                         "a failed operation is not undone",
                         ".*was not undone",
                         Mutant.of(
-                                OperationRun.class,
-                                "void addCompensation(Compensation compensation) {",
-                                "$0 if (true) return;")),
+                                OperationRun.class, "void addRollbackOf(OperationRun run) {", "$0 if (true) return;")),
                 new Mutation(
                         "the rollback runs in the caller's transaction",
                         "a rollback runs in the transaction.*",

@@ -75,9 +75,9 @@ class PoolGuardTests {
     }
 
     @Test
-    void rollbackThatWaitsForAnotherThreadGetsTheCallerRefusedAfterHalfItsTimeout() throws Exception {
+    void rollbackThatWaitsForAnotherThreadGetsTheCallerRefusedWhenTheDoubtHasEnded() throws Exception {
         checkWhileRollbackRuns(
-                Duration.ofSeconds(2),
+                Duration.ofSeconds(1),
                 () -> CompletableFuture.runAsync(this::query).join());
 
         assertThat(refusals).hasSize(1);
@@ -92,7 +92,7 @@ class PoolGuardTests {
         answer.join();
     }
 
-    private void checkWhileRollbackRuns(Duration timeout, Runnable rollback) throws Exception {
+    private void checkWhileRollbackRuns(Duration doubt, Runnable rollback) throws Exception {
         pool.setJdbcUrl("jdbc:h2:mem:");
         pool.setMaximumPoolSize(1);
         BlockingQueue<Runnable> checks = new LinkedBlockingQueue<>();
@@ -103,7 +103,7 @@ class PoolGuardTests {
             Thread thread = Thread.ofPlatform().start(() -> {
                 Runnable stop = new PoolGuard(
                                 "sale-1",
-                                timeout,
+                                doubt,
                                 (_, check) -> {
                                     checks.add(check);
                                     return () -> {};

@@ -9,11 +9,13 @@ import io.coordination.annotation.WithLock;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.spring.internal.transaction.Server;
 import io.coordination.spring.internal.transaction.Shop;
 import io.coordination.spring.internal.transaction.Shop.Access;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,7 +103,8 @@ class LostLockRollbackTests {
 
             assertThatThrownBy(() -> locks.run(stock, _ -> {
                         shop.bean(Stubborn.class).nextWork().complete(takeStock);
-                        locks.run(PRODUCT, _ -> {});
+                        // The wait that would time out first is the victim
+                        locks.run(PRODUCT, LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(10)), _ -> {});
                     }))
                     .isInstanceOf(DurableOperationException.class)
                     .hasMessageContainingAll("waits for this caller", "holds \"stock\" and waits for \"product\"");
