@@ -47,6 +47,9 @@ final class Takeover {
 
     record Closed() implements Outcome {}
 
+    /** Another thread or instance has changed the attempt since it was read, and no rollback has run. */
+    record Outdated() implements Outcome {}
+
     /** @param neededLocks all locks of the attempt if one of them is busy, and otherwise none */
     record StillOpen(String problem, Set<Resource> neededLocks) implements Outcome {
 
@@ -135,18 +138,31 @@ final class Takeover {
     UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts)
             throws InterruptedException {
         for (String id : attemptsHoldingLocks(heldLeases.keySet(), ownAttempts)) {
+            UnfinishedAttempt unfinished = undoOpenAttempt(id, heldLeases);
+            if (unfinished != null) {
+                return unfinished;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable UnfinishedAttempt undoOpenAttempt(String id, Map<Resource, Lease> heldLeases)
+            throws InterruptedException {
+        while (true) {
             Owner.ActiveAttempt active = owner.findActive(id);
             StoredAttempt attempt = context.readAttempt(id);
             if (!attempt.isOpen()) {
-                continue;
+                return null;
             }
             Outcome outcome = active == null ? undoForLockHolder(attempt, heldLeases) : BUSY;
             if (outcome instanceof StillOpen open && context.readAttempt(id).isOpen()) {
                 return new UnfinishedAttempt(
                         attempt.root().intent().operationId(), open.problem(), open.neededLocks(), active);
             }
+            if (outcome instanceof Closed) {
+                return null;
+            }
         }
-        return null;
     }
 
     List<String> attemptsHoldingLocks(Collection<Resource> locks, Set<String> ownAttempts) {
@@ -167,7 +183,7 @@ final class Takeover {
     private Outcome undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld) throws InterruptedException {
         String id = Intent.attemptIdOf(initialSnapshot.root().id());
         if (!owner.tryActivate(id, List::of)) {
-            return BUSY;
+            return new Outdated();
         }
         // The claim is a compare-and-set against the progress that triggered this takeover
         Progress observed = initialSnapshot.root().progress();
@@ -221,7 +237,7 @@ final class Takeover {
         long leaseMarker = owner.ensureLeaseHeld();
         Progress claim = observed.claimedBy(owner.id);
         if (!steps.isEmpty() && !journal.replace(rootId, observed, claim)) {
-            return BUSY;
+            return new Outdated();
         }
         String problem = "";
         for (RollbackRunner.UndoableStep step : steps) {

@@ -91,6 +91,25 @@ abstract class RecoveryCases extends Scenario {
 
     /** No definition names the lock, so the survivor discovers it by polling. */
     @Test
+    void nextHolderLooksAgainIfTheOperationChangesBeforeItsClaim() throws InterruptedException {
+        Resource enclosing = Resource.of("around", ORDER);
+        survivor.stopScans();
+        pauseAt("owner charges", () -> owner.locks.call(enclosing, _ -> owner.charge(ORDER)));
+        advance(LockOptions.defaults().lease().plusSeconds(1));
+        StoredStep root = tables.steps(
+                        tables.attemptsHoldingLocks(List.of(enclosing)).getFirst())
+                .getFirst();
+        script.runOnce(
+                "survivor before replace",
+                () -> tables.replace(root.id(), root.progress(), root.progress().released("", Duration.ZERO)));
+
+        survivor.locks.run(enclosing, _ -> survivor.reach("works"));
+
+        assertThat(script.count("survivor before replace")).isEqualTo(2);
+        assertThat(script.reached).containsSubsequence("survivor refunds", "survivor works");
+    }
+
+    @Test
     void enclosingLockAlsoTriggersRollback() throws InterruptedException {
         Resource enclosing = Resource.of("around", ORDER);
         survivor.stopScans();
