@@ -48,6 +48,7 @@ record DuplicateHandler(
      */
     private OperationInterceptor.@Nullable Result awaitEarlierCall(String earlierStepId) throws InterruptedException {
         String earlierAttemptId = Intent.attemptIdOf(earlierStepId);
+        boolean lacksLease = false;
         for (int waits = 0; ; waits++) {
             if (call.isCancelled()) {
                 throw new CancellationException("The operation " + LogText.of(call.peekId())
@@ -56,6 +57,9 @@ record DuplicateHandler(
             StoredAttempt earlierAttempt = components.context().readAttempt(earlierAttemptId);
             StoredStep earlier = earlierAttempt.step(earlierStepId);
             if (earlier == null || !earlier.intent().hasId()) {
+                if (lacksLease) {
+                    throw new InterceptedCall.LeaseNeeded();
+                }
                 return null;
             }
             boolean hasSameArguments = StoredValues.hasSameArguments(earlier, fingerprint);
@@ -77,6 +81,8 @@ record DuplicateHandler(
                             "The operation " + call.peekId() + " was refused: a call with this id is still in progress."
                                     + " Retry later, or set whenDuplicate to JOIN.");
                 }
+                // The earlier call may depend on a caller that waits for this call's lock or permit
+                lacksLease = call.giveUpLease();
                 components.context().sleep(ExponentialBackoff.delay(INITIAL_BACKOFF, waits, MAX_BACKOFF));
             }
         }

@@ -100,7 +100,10 @@ final class DurableCall implements JournaledInterceptor {
                     : arguments.fingerprint().get();
             intent = newIntent();
             storedResult = new DuplicateHandler(call, fingerprint, arguments, attempt(), components).begin(intent);
-        } catch (OperationRejectedException | CancellationException | LeaseLostException rejection) {
+        } catch (OperationRejectedException
+                | CancellationException
+                | LeaseLostException
+                | InterceptedCall.LeaseNeeded rejection) {
             throw rejection;
         } catch (RuntimeException failure) {
             components.owner().refusedCount.increment();

@@ -40,7 +40,6 @@ final class LockGuard implements LeaseListener {
 
     @Override
     public void connect(Callers callers) {
-        components.owner().isGuarded = this::isGuarded;
         poolChecks = callers::findPoolCheck;
     }
 

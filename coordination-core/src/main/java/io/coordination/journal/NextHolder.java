@@ -110,13 +110,12 @@ final class NextHolder {
         }
 
         @Override
-        public void refuse(String explanation) {
-            fail(granted.toBusyException(explanation));
-        }
-
-        @Override
-        public void abort(Deadlock deadlock) {
-            failAsUnfinished("of its last holder", "That operation waits for this caller: " + deadlock + ".");
+        public void abort(Deadlock deadlock, @Nullable String poolProblem) {
+            if (poolProblem == null) {
+                failAsUnfinished("of its last holder", "That operation waits for this caller: " + deadlock + ".");
+            } else {
+                fail(granted.toBusyException(poolProblem));
+            }
         }
     }
 }

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,9 +39,6 @@ final class Owner {
     final LongAdder recoveredCount = new LongAdder();
     final LongAdder storedResultCount = new LongAdder();
     final LongAdder refusedCount = new LongAdder();
-
-    /** Whether a lock with this name is checked for open attempts. */
-    volatile Predicate<String> isGuarded = _ -> false;
 
     /** The attempts that wait for their callers' transactions, by id. */
     final Map<String, AttemptInTransaction> attemptsInTransactions = new ConcurrentHashMap<>();

@@ -1,16 +1,14 @@
 package io.coordination.journal;
 
+import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.PoolGuard;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Scheduler;
+import java.util.List;
 import java.util.function.BiConsumer;
 
-/**
- * Monitors the rollback running on the calling thread until closed. It reports a timeout, and guards the pool against
- * the waiters of all guarded locks, because they may be waiting for a rollback on another instance whose pool is full
- * too.
- */
+/** Monitors the rollback running on the calling thread until closed. It reports a timeout, and guards the pool. */
 final class RollbackWatchdog implements AutoCloseable {
 
     private final RunningBody runningBody = new RunningBody();
@@ -26,14 +24,10 @@ final class RollbackWatchdog implements AutoCloseable {
         String problem = "The rollback of \"" + step.name() + "\" did not finish within "
                 + LogText.of(step.rollbackTimeout()) + ".";
         this.timeout = context.schedule(step.rollbackTimeout(), () -> onTimeout.accept(runningBody, problem));
-        this.stopGuard = new PoolGuard(
-                        step.operationId(),
-                        step.rollbackTimeout().dividedBy(2),
-                        context::schedule,
-                        owner::startedAttemptCount,
-                        wait -> owner.isGuarded.test(
-                                wait.description.wanted().getFirst().name()))
-                .start();
+        List<LeaseOwner> owners = LeaseOwner.enteredByThread();
+        owners.add(LeaseOwner.ofThread());
+        this.stopGuard = new PoolGuard(step.operationId(), owners, context::schedule, owner::startedAttemptCount)
+                .start(step.rollbackTimeout().dividedBy(2));
     }
 
     @Override

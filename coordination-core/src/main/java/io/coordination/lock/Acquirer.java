@@ -138,7 +138,7 @@ final class Acquirer {
         if (holdsLease || isPoolFull != null || caller.operation() != null) {
             LockWait wait = new LockWait(waiter, caller, outcome, manager, refusal -> queues.refuse(waiter, refusal));
             wait.begin(isPoolFull);
-            if (caller.isBlocking() && holdsLease) {
+            if (caller.isBlocking() && holdsLease || isPoolFull != null) {
                 blocked.add(wait);
             }
             outcome.whenComplete((result, cancelled) -> {

@@ -1,5 +1,6 @@
 package io.coordination.lock;
 
+import io.coordination.lock.internal.PoolGuard;
 import io.coordination.lock.internal.Wait;
 import io.coordination.time.Alarm;
 import io.coordination.time.Scheduler;
@@ -11,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** The waits of the threads that keep a lease while they wait for a lock, for other instances. Thread-safe. */
+/** The waits of the threads that keep a lease or a connection while they wait for a lock, for other instances. Thread-safe. */
 final class BlockedCallers implements LongWaits {
 
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
@@ -98,6 +99,6 @@ final class BlockedCallers implements LongWaits {
 
     @Override
     public void abortVictim(Deadlock deadlock) {
-        findLong(deadlock.victim()).ifPresent(victim -> victim.abort(deadlock));
+        findLong(deadlock.victim()).ifPresent(victim -> victim.abort(deadlock, PoolGuard.explain(victim)));
     }
 }

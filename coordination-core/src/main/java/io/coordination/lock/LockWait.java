@@ -5,6 +5,7 @@ import io.coordination.lock.internal.Wait;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The wait of a caller for a lock. It ends with a grant or a refusal, or with the caller's turn in a lease of its owners. */
 final class LockWait extends Wait {
@@ -48,13 +49,11 @@ final class LockWait extends Wait {
     }
 
     @Override
-    public void abort(Deadlock deadlock) {
-        refuser.accept(Refusal.deadlocked(deadlock));
-    }
-
-    @Override
-    public void refuse(String explanation) {
-        refuser.accept(Refusal.busy(null).withBottleneck(explanation));
+    public void abort(Deadlock deadlock, @Nullable String poolProblem) {
+        refuser.accept(
+                poolProblem == null
+                        ? Refusal.deadlocked(deadlock)
+                        : Refusal.busy(null).withBottleneck(poolProblem));
     }
 
     /** Whether the caller waits for other work under a lease that its own saga or transaction holds. */

@@ -319,24 +319,21 @@ final class CallRunner {
             return report((now, effects) -> lifecycle.onPauseElapsed(call, now, effects));
         }
 
-        private PoolGuard createPoolGuard(OperationCall<?> target) {
+        private PoolGuard createPoolGuard() {
             List<LeaseOwner> owners = new ArrayList<>(List.of(LeaseOwner.ofThread()));
             call.leaseOwner.addWithOuter(owners);
             return new PoolGuard(
                     call.id,
-                    target.options.rollbackTimeout(),
+                    owners,
                     (delay, check) -> scheduler.at(stepLock.time.nanos() + delay.toNanos(), check),
-                    () -> stepLock.progressCount,
-                    wait -> wait.description.wanted().stream()
-                            .flatMap(wanted -> wait.findBlockers(wanted).stream())
-                            .anyMatch(blocker -> blocker.isWithinAny(owners)));
+                    () -> stepLock.progressCount);
         }
 
         private @Nullable Step runRollback(OperationCall<?> target, RollbackContext context) {
             UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                Runnable stopGuard = createPoolGuard(target).start();
+                Runnable stopGuard = createPoolGuard().start(target.options.rollbackTimeout());
                 invocation.runRollback(target, rollback, context, failedRollbacks);
                 stopGuard.run();
                 if (invocation.thrown != null) {

@@ -101,6 +101,22 @@ public interface InterceptedCall extends OperationContext {
     /** Lets the rest of the saga or the transaction enter a lease that is kept until the outermost call has ended. */
     void shareLease(Lease lease);
 
+    /**
+     * Releases the call's own lock before its body, unless it is in a transaction. If the body is to run after all, the
+     * interceptor must then throw {@link LeaseNeeded}.
+     *
+     * @return whether the call now lacks its lock
+     */
+    boolean giveUpLease();
+
+    /**
+     * Makes the call acquire its lock, and ask its interceptor again.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("serial")
+    final class LeaseNeeded extends RuntimeException {}
+
     /** {@return the owners whose waits keep this call from ending} */
     List<LeaseOwner> owners();
 }

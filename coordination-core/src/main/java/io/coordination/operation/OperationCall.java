@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.lock.Lease;
+import io.coordination.lock.LockSets;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.Hold;
 import io.coordination.lock.internal.LeaseOwner;
@@ -464,6 +465,15 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         OperationCall<?> outermost = (OperationCall<?>) outermost();
         stepLock.runLocked(
                 () -> outermost.enclosingLeases.add(Leases.assign(lease, outermost.leaseOwner, Hold.Kind.KEPT)));
+    }
+
+    @Override
+    public boolean giveUpLease() {
+        if (lease == null || isInTransaction()) {
+            return false;
+        }
+        lease.take().forEach(LockSets::closeAndEndMinimumHold);
+        return true;
     }
 
     @Override

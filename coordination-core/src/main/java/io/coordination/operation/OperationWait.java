@@ -111,13 +111,17 @@ final class OperationWait extends Wait {
     }
 
     @Override
-    public void refuse(String explanation) {
-        aborted.complete(LockNotAcquiredException.busy(
-                description.wanted().getFirst(), Duration.ofNanos(time.nanos() - startedAt), explanation));
+    public void abort(Deadlock deadlock, @Nullable String poolProblem) {
+        aborted.complete(
+                poolProblem == null
+                        ? toException(deadlock)
+                        : LockNotAcquiredException.busy(
+                                description.wanted().getFirst(),
+                                Duration.ofNanos(time.nanos() - startedAt),
+                                poolProblem));
     }
 
-    @Override
-    public void abort(Deadlock deadlock) {
+    private RuntimeException toException(Deadlock deadlock) {
         List<String> path = new ArrayList<>(List.of(request.id));
         for (Deadlock.Hold hold : deadlock.holds()) {
             String awaited = hold.resource().key();
@@ -127,6 +131,6 @@ final class OperationWait extends Wait {
             }
             path.add(waiter);
         }
-        aborted.complete(new OperationDeadlockException(path));
+        return new OperationDeadlockException(path);
     }
 }

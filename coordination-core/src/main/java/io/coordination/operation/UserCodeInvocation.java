@@ -95,6 +95,8 @@ final class UserCodeInvocation {
         // exception as suppressed.
         try (LeaseFrame frame = bodyLease.enter()) {
             result = run();
+        } catch (InterceptedCall.LeaseNeeded _) {
+            return runUnderLease();
         } catch (LeaseLostException lost) {
             // The stage of an asynchronous body signals when the work has ended. The rollback must not start before
             // then.

@@ -70,11 +70,16 @@ public final class RunningBody {
         return hasEnded;
     }
 
-    /** {@return whether the task is in {@link DataSource#getConnection}} May be called from any thread. */
-    public synchronized boolean isAskingForConnection() {
+    /**
+     * {@return whether the task is running, and is either suspected or in {@link DataSource#getConnection}} May be called
+     * from any thread.
+     */
+    public synchronized boolean mayNeedConnection(boolean isSuspected) {
         return !hasEnded
-                && Arrays.stream(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("getConnection") && isDataSource(frame));
+                && (isSuspected
+                        || Arrays.stream(thread.getStackTrace())
+                                .anyMatch(
+                                        frame -> frame.getMethodName().equals("getConnection") && isDataSource(frame)));
     }
 
     private static boolean isDataSource(StackTraceElement frame) {

@@ -86,11 +86,10 @@ public final class LeaseOwner {
         }
     }
 
-    /** Whether this owner is one of the given ones, or a part of one, or is nested in one. */
+    /** Whether this owner is, or is nested in, one of the given ones. */
     public boolean isWithinAny(List<LeaseOwner> owners) {
         LeaseOwner enclosing = outer;
-        return owners.stream().anyMatch(owner -> owner.holdCount == holdCount)
-                || enclosing != null && enclosing.isWithinAny(owners);
+        return owners.contains(this) || enclosing != null && enclosing.isWithinAny(owners);
     }
 
     /** Whether others may wait for a lock of this owner. The saga of a step may get one at any time. */

@@ -1,32 +1,32 @@
 package io.coordination.lock.internal;
 
+import io.coordination.ProcessId;
+import io.coordination.lock.Deadlock;
+import io.coordination.lock.Holder;
+import io.coordination.lock.Resource;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a rollback. Callers that wait within their transactions can hold all connections, while the rollback holds
- * their lock and needs a connection. The guard then refuses them.
- *
- * @param doubt how long a rollback is assumed to need no connection, unless its thread asks for one
- * @param progress changes as long as connections are released
+ * The wait of a rollback for a connection. Callers that wait within their transactions can hold all connections, so this
+ * is an edge to them while the rollback is starved. It watches the thread that creates it.
  */
-public record PoolGuard(
-        String id,
-        Duration doubt,
-        BiFunction<Duration, Runnable, Scheduler.Scheduled> timer,
-        LongSupplier progress,
-        Predicate<Wait> isSuspect) {
+public final class PoolGuard extends Wait {
 
     /** The waits in this JVM whose threads keep a connection, with the checks whether its pool is full. */
     static final Map<Wait, BooleanSupplier> WAITS = new ConcurrentHashMap<>();
+
+    private static final Set<PoolGuard> STARVED = ConcurrentHashMap.newKeySet();
 
     /** A pool that is merely busy has given the rollback a connection within this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -34,35 +34,86 @@ public record PoolGuard(
     /** Other callers may take the freed connections first, and then wait too. */
     private static final Duration INTERVAL = Duration.ofMillis(50);
 
-    /** Watches the rollback on the calling thread. Returns the action that ends this, on the same thread. */
-    public Runnable start() {
-        RunningBody rollback = new RunningBody();
-        Scheduler.Scheduled first = timer.apply(PATIENCE, () -> check(rollback, -1, doubt.minus(PATIENCE)));
+    private final RunningBody rollback = new RunningBody();
+    private final BiFunction<Duration, Runnable, Scheduler.Scheduled> timer;
+    private final LongSupplier progress;
+
+    /**
+     * @param owners those that cannot end during the rollback
+     * @param progress changes as long as connections are released
+     */
+    public PoolGuard(
+            String id,
+            List<LeaseOwner> owners,
+            BiFunction<Duration, Runnable, Scheduler.Scheduled> timer,
+            LongSupplier progress) {
+        super(
+                owners,
+                number -> new Deadlock.Wait(
+                        new Holder(new ProcessId("rollbacks", 0), id),
+                        number,
+                        Long.MAX_VALUE,
+                        List.of(Resource.named("connection"))));
+        this.timer = timer;
+        this.progress = progress;
+    }
+
+    /**
+     * Returns the action that ends the watch, on the same thread.
+     *
+     * @param doubt how long a rollback is assumed to need no connection, unless its thread asks for one
+     */
+    public Runnable start(Duration doubt) {
+        begin(null);
+        Scheduler.Scheduled first = timer.apply(PATIENCE, () -> check(-1, doubt.minus(PATIENCE)));
         return () -> {
             rollback.leave();
+            close();
             first.cancel();
         };
     }
 
-    private void check(RunningBody rollback, long lastProgress, Duration doubtLeft) {
-        if (rollback.hasEnded()) {
-            return;
-        }
+    private void check(long lastProgress, Duration doubt) {
         long current = progress.getAsLong();
         // A pool does not say who waits for it, and that may be a thread to which the rollback has handed its work
-        if (current == lastProgress
-                && !WAITS.isEmpty()
-                && (doubtLeft.isNegative() || rollback.isAskingForConnection())) {
-            String explanation =
-                    "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
-                            + LogText.of(id)
-                            + " needed a connection from the exhausted pool. Retry, and acquire the lock before starting the transaction.";
-            Map.copyOf(WAITS).forEach((wait, isPoolFull) -> {
-                if (isSuspect.test(wait) && isPoolFull.getAsBoolean()) {
-                    wait.refuse(explanation);
-                }
-            });
+        if (current == lastProgress && !WAITS.isEmpty() && rollback.mayNeedConnection(doubt.isNegative())) {
+            STARVED.add(this);
+            breakDeadlocks();
+        } else {
+            STARVED.remove(this);
         }
-        var _ = timer.apply(INTERVAL, () -> check(rollback, current, doubtLeft.minus(INTERVAL)));
+        if (STARVED.contains(this) || !rollback.hasEnded()) {
+            var _ = timer.apply(INTERVAL, () -> check(current, doubt.minus(INTERVAL)));
+        }
     }
+
+    /** Returns why a victim is refused if it keeps a connection while a rollback is starved, and otherwise null. */
+    public static @Nullable String explain(Wait victim) {
+        return STARVED.stream()
+                .filter(_ -> WAITS.containsKey(victim))
+                .map(
+                        guard ->
+                                "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
+                                        + LogText.of(guard.description.caller().thread())
+                                        + " needed a connection from the exhausted pool. Retry, and acquire the lock before starting the transaction.")
+                .findAny()
+                .orElse(null);
+    }
+
+    @Override
+    protected boolean blocksThread() {
+        return STARVED.contains(this);
+    }
+
+    @Override
+    public List<LeaseOwner> findBlockers(Resource wanted) {
+        return WAITS.entrySet().stream()
+                .filter(entry -> entry.getValue().getAsBoolean())
+                .map(entry -> entry.getKey().owners.getFirst())
+                .toList();
+    }
+
+    /** A rollback never gives way. */
+    @Override
+    public void abort(Deadlock deadlock, @Nullable String poolProblem) {}
 }

@@ -65,17 +65,18 @@ public abstract class Wait implements AutoCloseable {
                 .toList();
     }
 
-    /** Ends the wait as busy, unless it has ended. */
-    public abstract void refuse(String explanation);
-
     /** Whether a thread is still blocked. Without a thread, nobody is known to be stuck. */
     protected abstract boolean blocksThread();
 
     /** Returns the owners that must all go on before this wait can have one of the resources that it wants. */
     public abstract Collection<LeaseOwner> findBlockers(Resource wanted);
 
-    /** Ends the wait with an exception, unless it has ended. */
-    public abstract void abort(Deadlock deadlock);
+    /**
+     * Ends the wait with an exception, unless it has ended.
+     *
+     * @param poolProblem see {@link PoolGuard#explain}; unless it is null, the wait ends as busy
+     */
+    public abstract void abort(Deadlock deadlock, @Nullable String poolProblem);
 
     /** Lets a wait for this lock enter the lease of its saga or transaction if it can. Returns whether it has. */
     public boolean offerTurn(Resource lock) {

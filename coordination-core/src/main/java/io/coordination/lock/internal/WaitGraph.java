@@ -31,7 +31,7 @@ final class WaitGraph {
             Wait victim = toWait(deadlock.victim());
             // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
             if (CHOICE.call(() -> search().contains(deadlock) && (victim.isAborted = true))) {
-                victim.abort(deadlock);
+                victim.abort(deadlock, PoolGuard.explain(victim));
             }
         }
     }

@@ -7,10 +7,15 @@ import io.coordination.Mutation;
 import io.coordination.journal.Script.Gate;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
+import io.coordination.operation.WhenDuplicate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases in which an operation loses its lock to a caller that then waits for its rollback. */
 abstract class LostLockCases extends Scenario {
@@ -47,6 +52,40 @@ abstract class LostLockCases extends Scenario {
 
         assertThat(second).isDone();
         assertFails(DurableOperationException.Reason.UNFINISHED, () -> awaitResult(second));
+    }
+
+    private CompletableFuture<String> join(ScriptedInstance instance, Resource lock) {
+        return runAsync(
+                instance,
+                () -> instance.run(instance.operation("charge", ORDER, "charges")
+                        .withId("charge:" + ORDER)
+                        .withLock(lock, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
+                        .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.JOIN))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callThatWaitsForItsDuplicateHoldsNoLock(boolean duplicateFails) {
+        Gate charge = script.hold("owner charges");
+        CompletableFuture<String> first = join(owner, Resource.named("other"));
+        advanceUntil(charge::isReached);
+        List<Resource> heldInBody = new ArrayList<>();
+        script.runOnce(
+                "survivor charges",
+                () -> heldInBody.add(survivor.locks.current().orElseThrow().resource()));
+
+        CompletableFuture<String> second = join(survivor, PRODUCT);
+        advance(Duration.ofSeconds(1));
+        assertThat(second).isNotDone();
+        assertThat(survivor.locks.locks()).isEmpty();
+
+        if (duplicateFails) {
+            owner.locks.revoke(Resource.named("other"));
+        }
+        charge.open();
+        advanceUntil(first::isDone);
+        assertThat(awaitResult(second)).isEqualTo(duplicateFails ? "survivor" : "owner");
+        assertThat(heldInBody).isEqualTo(duplicateFails ? List.of(PRODUCT) : List.of());
     }
 
     @Test

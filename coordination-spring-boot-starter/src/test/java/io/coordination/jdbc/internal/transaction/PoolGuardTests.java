@@ -18,30 +18,39 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The pool is full in each test, and a caller waits for the rollback's lock inside its transaction. */
+/** The pool is full in each test, and a caller waits for a lock inside its transaction. */
 @Timeout(60)
 class PoolGuardTests {
 
     private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
     private final HikariDataSource pool = new HikariDataSource();
+    private final LeaseOwner lockHolder = new LeaseOwner();
+    private LeaseOwner awaited = lockHolder;
     private final List<String> refusals = new CopyOnWriteArrayList<>();
 
-    private final class WaitInTransaction extends Wait {
+    private final class LockedCaller extends Wait {
 
-        WaitInTransaction() {
+        private final LeaseOwner blocker;
+
+        LockedCaller(LeaseOwner owner, LeaseOwner blocker, long deadline) {
             super(
-                    List.of(),
+                    List.of(owner),
                     number -> new Deadlock.Wait(
-                            new Holder(new ProcessId("a", 1), "main"), number, 0, List.of(Resource.named("seat"))));
+                            new Holder(new ProcessId("a", 1), "main"),
+                            number,
+                            deadline,
+                            List.of(Resource.named("seat"))));
+            this.blocker = blocker;
         }
 
         @Override
-        public void refuse(String explanation) {
-            refusals.add(explanation);
+        public void abort(Deadlock deadlock, @Nullable String poolProblem) {
+            refusals.add(String.valueOf(poolProblem));
         }
 
         @Override
@@ -51,12 +60,7 @@ class PoolGuardTests {
 
         @Override
         public Collection<LeaseOwner> findBlockers(Resource wanted) {
-            return List.of();
-        }
-
-        @Override
-        public void abort(Deadlock deadlock) {
-            throw new AssertionError(deadlock);
+            return List.of(blocker);
         }
     }
 
@@ -83,6 +87,25 @@ class PoolGuardTests {
         assertThat(refusals).hasSize(1);
     }
 
+    @Test
+    void callerThatWaitsForTheRollbackThroughAnotherOneIsRefused() throws Exception {
+        awaited = new LeaseOwner();
+        try (Wait between = new LockedCaller(awaited, lockHolder, 1)) {
+            between.begin(null);
+            checkWhileRollbackRuns(Duration.ofSeconds(30), this::query);
+        }
+
+        assertThat(refusals).singleElement().asString().contains("exhausted pool");
+    }
+
+    @Test
+    void callerThatWaitsForAnotherHolderGoesOnWaiting() throws Exception {
+        awaited = new LeaseOwner();
+        checkWhileRollbackRuns(Duration.ofSeconds(30), this::query);
+
+        assertThat(refusals).isEmpty();
+    }
+
     private void query() {
         new JdbcTemplate(pool).execute("select 1");
     }
@@ -97,20 +120,19 @@ class PoolGuardTests {
         pool.setMaximumPoolSize(1);
         BlockingQueue<Runnable> checks = new LinkedBlockingQueue<>();
         try (pool;
-                Wait wait = new WaitInTransaction()) {
+                Wait wait = new LockedCaller(new LeaseOwner(), awaited, 0)) {
             Connection kept = pool.getConnection();
             wait.begin(() -> true);
             Thread thread = Thread.ofPlatform().start(() -> {
                 Runnable stop = new PoolGuard(
                                 "sale-1",
-                                doubt,
+                                List.of(lockHolder),
                                 (_, check) -> {
                                     checks.add(check);
                                     return () -> {};
                                 },
-                                () -> 0,
-                                wait::equals)
-                        .start();
+                                () -> 0)
+                        .start(doubt);
                 rollback.run();
                 stop.run();
             });
@@ -123,6 +145,8 @@ class PoolGuardTests {
             answer.complete(true);
             kept.close();
             thread.join();
+            checks.take().run();
+            assertThat(checks).as("the watch has ended").isEmpty();
         }
     }
 }
