@@ -125,7 +125,7 @@ final class OperationMutations {
                 new Mutation(
                         "an operation waits for itself",
                         ".*never finished",
-                        Mutant.of(OperationWait.class, "aborted.complete(new OperationDeadlockException(path));", "")),
+                        Mutant.of(OperationWait.class, "aborted.complete(", "if (poolProblem != null) $0")),
                 new Mutation(
                         "no execution slot is lent",
                         ".*never finished",
