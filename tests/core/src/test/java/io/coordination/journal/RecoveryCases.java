@@ -89,7 +89,6 @@ abstract class RecoveryCases extends Scenario {
         assertThat(awaitRecovery()).extracting(RollbackCall::node).containsExactly("survivor");
     }
 
-    /** No definition names the lock, so the survivor discovers it by polling. */
     @Test
     void nextHolderLooksAgainIfTheOperationChangesBeforeItsClaim() throws InterruptedException {
         Resource enclosing = Resource.of("around", ORDER);
@@ -109,6 +108,7 @@ abstract class RecoveryCases extends Scenario {
         assertThat(script.reached).containsSubsequence("survivor refunds", "survivor works");
     }
 
+    /** No definition names the lock, so the survivor discovers it by polling. */
     @Test
     void enclosingLockAlsoTriggersRollback() throws InterruptedException {
         Resource enclosing = Resource.of("around", ORDER);
