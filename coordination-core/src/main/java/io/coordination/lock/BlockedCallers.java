@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The waits of the threads that keep a lease or a connection while they wait for a lock, for other instances. Thread-safe. */
 final class BlockedCallers implements LongWaits {
@@ -78,27 +79,36 @@ final class BlockedCallers implements LongWaits {
                 .toList();
     }
 
-    /** Other instances know only locks, so a wait for anything else is replaced by the waits of its blockers. */
     @Override
     public List<Deadlock.Hold> findHolds(Resource resource) {
-        List<Deadlock.Hold> holds = new ArrayList<>();
+        return findBlockers(resource)
+                .filter(this::isShared)
+                .map(wait -> new Deadlock.Hold(resource, wait.description))
+                .toList();
+    }
+
+    /** Other instances know only long waits for locks, so any other wait is followed to the waits of its blockers. */
+    private Stream<Wait> findBlockers(Resource resource) {
         List<Wait> reached = new ArrayList<>(Wait.stalling(manager.findBlockers(resource, null)));
         for (int i = 0; i < reached.size(); i++) {
             Wait wait = reached.get(i);
             List<Resource> wanted = wait.description.wanted();
-            if (findLong(wait.description).filter(edge -> !edge.isForTurn()).isPresent()) {
-                holds.add(new Deadlock.Hold(resource, wait.description));
-            } else if (wanted.size() == 1) {
+            if (!isShared(wait) && wanted.size() == 1) {
                 Wait.stalling(wait.findBlockers(wanted.getFirst())).stream()
                         .filter(next -> !reached.contains(next))
                         .forEach(reached::add);
             }
         }
-        return holds;
+        return reached.stream();
+    }
+
+    private boolean isShared(Wait wait) {
+        return findLong(wait.description).filter(edge -> !edge.isForTurn()).isPresent();
     }
 
     @Override
     public void abortVictim(Deadlock deadlock) {
-        findLong(deadlock.victim()).ifPresent(victim -> victim.abort(deadlock, PoolGuard.explain(victim)));
+        Stream<Wait> cycle = deadlock.holds().stream().flatMap(hold -> findBlockers(hold.resource()));
+        findLong(deadlock.victim()).ifPresent(victim -> victim.abort(deadlock, PoolGuard.explain(victim, cycle)));
     }
 }

@@ -10,11 +10,11 @@ import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +26,6 @@ public final class PoolGuard extends Wait {
     /** The waits in this JVM whose threads keep a connection, with the checks whether its pool is full. */
     static final Map<Wait, BooleanSupplier> WAITS = new ConcurrentHashMap<>();
 
-    private static final Set<PoolGuard> STARVED = ConcurrentHashMap.newKeySet();
-
     /** A pool that is merely busy has given the rollback a connection within this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -37,6 +35,7 @@ public final class PoolGuard extends Wait {
     private final RunningBody rollback = new RunningBody();
     private final BiFunction<Duration, Runnable, Scheduler.Scheduled> timer;
     private final LongSupplier progress;
+    private volatile boolean isStarved;
 
     /**
      * @param owners those that cannot end during the rollback
@@ -76,21 +75,18 @@ public final class PoolGuard extends Wait {
     private void check(long lastProgress, Duration doubt) {
         long current = progress.getAsLong();
         // A pool does not say who waits for it, and that may be a thread to which the rollback has handed its work
-        if (current == lastProgress && !WAITS.isEmpty() && rollback.mayNeedConnection(doubt.isNegative())) {
-            STARVED.add(this);
+        isStarved = current == lastProgress && !WAITS.isEmpty() && rollback.mayNeedConnection(doubt.isNegative());
+        if (isStarved) {
             breakDeadlocks();
-        } else {
-            STARVED.remove(this);
         }
-        if (STARVED.contains(this) || !rollback.hasEnded()) {
+        if (!rollback.hasEnded()) {
             var _ = timer.apply(INTERVAL, () -> check(current, doubt.minus(INTERVAL)));
         }
     }
 
-    /** Returns why a victim is refused if it keeps a connection while a rollback is starved, and otherwise null. */
-    public static @Nullable String explain(Wait victim) {
-        return STARVED.stream()
-                .filter(_ -> WAITS.containsKey(victim))
+    /** Returns why a victim is refused if it keeps a connection and its cycle has a starved rollback, and otherwise null. */
+    public static @Nullable String explain(Wait victim, Stream<Wait> cycle) {
+        return cycle.filter(wait -> wait instanceof PoolGuard && WAITS.containsKey(victim))
                 .map(
                         guard ->
                                 "This caller was rejected to avoid a deadlock: it waited inside a transaction while the rollback of "
@@ -102,9 +98,10 @@ public final class PoolGuard extends Wait {
 
     @Override
     protected boolean blocksThread() {
-        return STARVED.contains(this);
+        return isStarved;
     }
 
+    /** One stuck caller is enough, because the other connections may be kept by threads that wait outside the graph. */
     @Override
     public List<LeaseOwner> findBlockers(Resource wanted) {
         return WAITS.entrySet().stream()

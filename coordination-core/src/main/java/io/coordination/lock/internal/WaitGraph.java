@@ -31,7 +31,9 @@ final class WaitGraph {
             Wait victim = toWait(deadlock.victim());
             // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
             if (CHOICE.call(() -> search().contains(deadlock) && (victim.isAborted = true))) {
-                victim.abort(deadlock, PoolGuard.explain(victim));
+                victim.abort(
+                        deadlock,
+                        PoolGuard.explain(victim, deadlock.holds().stream().map(hold -> toWait(hold.holder()))));
             }
         }
     }

@@ -27,10 +27,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Timeout(60)
 class PoolGuardTests {
 
+    private static final String DEADLOCK = "an ordinary deadlock";
+
     private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
     private final HikariDataSource pool = new HikariDataSource();
     private final LeaseOwner lockHolder = new LeaseOwner();
     private LeaseOwner awaited = lockHolder;
+    private Runnable whileStarved = () -> {};
     private final List<String> refusals = new CopyOnWriteArrayList<>();
 
     private final class LockedCaller extends Wait {
@@ -50,7 +53,7 @@ class PoolGuardTests {
 
         @Override
         public void abort(Deadlock deadlock, @Nullable String poolProblem) {
-            refusals.add(String.valueOf(poolProblem));
+            refusals.add(poolProblem == null ? DEADLOCK : poolProblem);
         }
 
         @Override
@@ -106,6 +109,24 @@ class PoolGuardTests {
         assertThat(refusals).isEmpty();
     }
 
+    @Test
+    void victimOfAnotherDeadlockIsNotToldOfThePool() throws Exception {
+        awaited = new LeaseOwner();
+        LeaseOwner first = new LeaseOwner();
+        LeaseOwner second = new LeaseOwner();
+        whileStarved = () -> {
+            try (Wait victim = new LockedCaller(first, second, 0);
+                    Wait other = new LockedCaller(second, first, 1)) {
+                victim.begin(() -> true);
+                other.begin(null);
+                other.breakDeadlocks();
+            }
+        };
+        checkWhileRollbackRuns(Duration.ofSeconds(30), this::query);
+
+        assertThat(refusals).containsExactly(DEADLOCK);
+    }
+
     private void query() {
         new JdbcTemplate(pool).execute("select 1");
     }
@@ -142,6 +163,7 @@ class PoolGuardTests {
             // The first check only notes the progress
             checks.take().run();
             checks.take().run();
+            whileStarved.run();
             answer.complete(true);
             kept.close();
             thread.join();
