@@ -195,7 +195,7 @@ final class Acquirer {
     }
 
     private LockNotAcquiredException toException(Waiter waiter, Caller caller, Refusal refusal) {
-        Duration waited = Duration.ofNanos(Math.max(0, manager.time().nanos() - waiter.startedAt.nanos()));
+        Duration waited = waiter.waitedUntil(manager.time().nanos());
         if (refusal.deadlock() != null) {
             return new LockDeadlockException(waiter.resource, refusal, waited);
         }

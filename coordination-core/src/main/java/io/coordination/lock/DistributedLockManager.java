@@ -157,11 +157,10 @@ public interface DistributedLockManager extends AutoCloseable {
     }
 
     /** Like {@link #call}, under the lease returned by {@link #acquireAll(LockSet)}. */
-    @SuppressWarnings("try") // the frame is not referenced, only closed
     default <T extends @Nullable Object, X extends Exception> T callAll(LockSet locks, LockedBody<T, X> body)
             throws InterruptedException, X {
         Lease lease = acquireAll(locks);
-        try (LeaseFrame frame = lease.enter()) {
+        try (var _ = lease.enter()) {
             return body.run(lease);
         } finally {
             lease.closeAndWait();

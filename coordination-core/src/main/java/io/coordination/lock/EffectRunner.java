@@ -6,8 +6,8 @@ import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.WarningLimit;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
-import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -87,8 +87,7 @@ final class EffectRunner {
     }
 
     private void onAcquireResponse(LeaseRequest request, AcquireAnswer response) {
-        log.trace("Store response to {}: {}", request, response);
-        stripeResolver.apply(request.resource()).run(request.resource(), (lock, now) -> {
+        onResponse(request.resource(), request, response, (lock, now) -> {
             lock.onAcquireResponse(request, response, now);
             if (response instanceof AcquireAnswer.Unknown unknown && unknown.cause() instanceof PermanentFailure) {
                 Refusal refusal = Refusal.storeUnavailable(unknown.cause());
@@ -98,31 +97,28 @@ final class EffectRunner {
     }
 
     private void renew(LeaseRequest request) {
+        Consumer<RenewAnswer> reply = response -> onResponse(
+                request.resource(), request, response, (lock, now) -> lock.onRenewResponse(request, response, now));
         try {
-            store.renew(request, response -> onRenewResponse(request, response));
+            store.renew(request, reply);
         } catch (RuntimeException failure) {
-            onRenewResponse(request, new RenewAnswer.Unknown(failure));
+            reply.accept(new RenewAnswer.Unknown(failure));
         }
-    }
-
-    private void onRenewResponse(LeaseRequest request, RenewAnswer response) {
-        log.trace("Store response to renewal {}: {}", request, response);
-        stripeResolver
-                .apply(request.resource())
-                .run(request.resource(), (lock, now) -> lock.onRenewResponse(request, response, now));
     }
 
     private void release(Resource resource, Ticket ticket) {
+        Consumer<ReleaseAnswer> reply = response ->
+                onResponse(resource, ticket, response, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
         try {
-            store.release(resource, ticket, response -> onReleaseResponse(resource, ticket, response));
+            store.release(resource, ticket, reply);
         } catch (RuntimeException failure) {
-            onReleaseResponse(resource, ticket, new ReleaseAnswer.Unknown(failure));
+            reply.accept(new ReleaseAnswer.Unknown(failure));
         }
     }
 
-    private void onReleaseResponse(Resource resource, Ticket ticket, ReleaseAnswer response) {
-        log.trace("Store response to release of {}: {}", ticket, response);
-        stripeResolver.apply(resource).run(resource, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
+    private void onResponse(Resource resource, Object request, Object response, BiConsumer<ResourceLock, Moment> step) {
+        log.trace("Store response to {}: {}", request, response);
+        stripeResolver.apply(resource).run(resource, step);
     }
 
     // ---- waiters
@@ -136,7 +132,7 @@ final class EffectRunner {
         counters.onWaitEnded();
         log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
         observers.tell(observer -> observer.acquired(
-                waiter.resource, grant.token(), elapsedBetween(waiter.startedAt, grant.grantedAt), waiter.isReported));
+                waiter.resource, grant.token(), waiter.waitedUntil(grant.grantedAt.nanos()), waiter.isReported));
         waiter.complete(grant);
     }
 
@@ -146,7 +142,7 @@ final class EffectRunner {
         if (refusal.deadlock() != null) {
             // Log the cycle, because tryAcquire and skipped calls throw no exception that would show it
             log.atLevel(deadlockWarnings.inBurst(time.nanos()) ? Level.WARN : Level.DEBUG)
-                    .log("{}", refusal.toMessage(waiter.resource, elapsedBetween(waiter.startedAt, at)));
+                    .log("{}", refusal.toMessage(waiter.resource, waiter.waitedUntil(at.nanos())));
             observers.tell(observer -> observer.onDeadlock(waiter.resource));
         }
         reportNotAcquired(waiter, refusal.reason(), at);
@@ -156,11 +152,7 @@ final class EffectRunner {
 
     private void reportNotAcquired(Waiter waiter, LockNotAcquiredException.@Nullable Reason reason, Moment at) {
         observers.tell(observer ->
-                observer.notAcquired(waiter.resource, elapsedBetween(waiter.startedAt, at), waiter.isReported, reason));
-    }
-
-    private static Duration elapsedBetween(Moment from, Moment to) {
-        return Duration.ofNanos(Math.max(0, to.nanos() - from.nanos()));
+                observer.notAcquired(waiter.resource, waiter.waitedUntil(at.nanos()), waiter.isReported, reason));
     }
 
     // ---- holders

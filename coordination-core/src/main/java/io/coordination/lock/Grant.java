@@ -106,7 +106,11 @@ final class Grant implements WaitOutcome {
 
     /** Returns how long the lock was held. Valid only after the grant has ended. */
     Duration heldFor() {
-        return Duration.ofNanos(Math.max(0, endedAt - grantedAt.nanos()));
+        return heldUntil(endedAt);
+    }
+
+    Duration heldUntil(long nanos) {
+        return Duration.ofNanos(Math.max(0, nanos - grantedAt.nanos()));
     }
 
     void setAtRisk(boolean isAtRisk) {

@@ -248,8 +248,8 @@ final class LeaseHandle implements FenceableLease, WaitOutcome {
 
     @Override
     public LockNotAcquiredException toBusyException(String explanation) {
-        Duration waited = Duration.ofNanos(manager.time.nanos() - grant.waiter.startedAt.nanos());
-        return LockNotAcquiredException.busy(grant.waiter.requested, waited, explanation);
+        return LockNotAcquiredException.busy(
+                grant.waiter.requested, grant.waiter.waitedUntil(manager.time.nanos()), explanation);
     }
 
     /** An election closes the lost lease of a leader whose methods are still running. */
@@ -454,16 +454,16 @@ final class LeaseHandle implements FenceableLease, WaitOutcome {
 
     private CompletableFuture<Boolean> closeAndGetConfirmation() {
         announceRelease();
-        Stripe stripe = manager.stripes.apply(resource());
-        if (closeHandle()) {
-            return stripe.step(resource(), (lock, now) -> {
-                lock.onReleased(grant, now);
-                return lock.confirmation(grant);
-            });
+        boolean isLast = closeHandle();
+        if (!isLast && !grant.hasEnded()) {
+            return PendingReleases.NONE_PENDING;
         }
-        return grant.hasEnded()
-                ? stripe.step(resource(), (lock, now) -> lock.confirmation(grant))
-                : PendingReleases.NONE_PENDING;
+        return manager.stripes.apply(resource()).step(resource(), (lock, now) -> {
+            if (isLast) {
+                lock.onReleased(grant, now);
+            }
+            return lock.confirmation(grant);
+        });
     }
 
     private void announceRelease() {

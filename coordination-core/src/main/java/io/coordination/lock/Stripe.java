@@ -1,18 +1,15 @@
 package io.coordination.lock;
 
-import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.internal.Mutex;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
 import io.coordination.time.TimeSource;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -130,26 +127,9 @@ final class Stripe {
         }
     }
 
-    void shutDown() {
-        List<Resource> resources = new ArrayList<>();
-        forEach((resource, resourceLock) -> resources.add(resource));
-        resources.forEach(resource -> run(resource, ResourceLock::shutDown));
-    }
-
-    /**
-     * Releases the leases of threads that have called {@link System#exit} within a {@link LeaseFrame}, because those
-     * threads never resume. A lease without a frame is not released, because it may have been passed to another thread.
-     */
-    void releaseLeasesOfExitingThreads() {
-        List<Grant> held = new ArrayList<>();
-        forEach((resource, resourceLock) ->
-                Optional.ofNullable(resourceLock.held()).ifPresent(held::add));
-        for (Grant grant : held) {
-            RunningBody work = grant.runningBody;
-            if (work != null && work.isExiting()) {
-                run(grant.waiter.resource, (resourceLock, now) -> resourceLock.onReleased(grant, now));
-            }
-        }
+    /** Runs a step for each resource. */
+    void runAll(BiConsumer<ResourceLock, Moment> step) {
+        lock.call(() -> List.copyOf(entries.keySet())).forEach(resource -> run(resource, step));
     }
 
     /** Applies a query to the lock of the resource. Returns null if this stripe has no lock for the resource. */
@@ -191,11 +171,8 @@ final class Stripe {
             }
             lock.lock();
             try {
-                effect = entry.effects.poll();
-                if (effect == null) {
-                    entry.draining = false;
-                    updateTimerAndState(entry);
-                }
+                entry.draining = false;
+                effect = claimEffects(entry);
             } finally {
                 lock.unlock();
             }

@@ -10,7 +10,6 @@ import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     private final LockCounters counters;
     private final Alarm alarm;
     private final EffectRunner runner;
-    private final Stripe[] stripes = new Stripe[STRIPE_COUNT];
+    private final List<Stripe> stripes;
     private final Listeners listeners;
     private final ThreadHolds threads;
     final Acquirer acquirer;
@@ -77,7 +76,9 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
                 scheduler);
         this.alarm = new Alarm(scheduler, this::tick);
 
-        Arrays.setAll(stripes, i -> new Stripe(time, tickets, runner::run, alarm, counters));
+        this.stripes = Stream.generate(() -> new Stripe(time, tickets, runner::run, alarm, counters))
+                .limit(STRIPE_COUNT)
+                .toList();
         this.permits = new PermitQueues(
                 new PermitQueues.ManagerContext(time, scheduler, tickets, store, counters, runner, this::stripe));
 
@@ -231,9 +232,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     public CompletableFuture<@Nullable Void> shutDown() {
         counters.shutDown();
         permits.shutDown();
-        for (Stripe stripe : stripes) {
-            stripe.shutDown();
-        }
+        stripes.forEach(stripe -> stripe.runAll(ResourceLock::shutDown));
         return counters.whenIdle();
     }
 
@@ -245,9 +244,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     @Override
     public void close() {
         CompletableFuture<@Nullable Void> unused = shutDown();
-        for (Stripe stripe : stripes) {
-            stripe.releaseLeasesOfExitingThreads();
-        }
+        stripes.forEach(stripe -> stripe.runAll(StripedLockManager::releaseIfExiting));
         if (wakeUps != null) {
             wakeUps.close();
         }
@@ -256,6 +253,18 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
         acquirer.blocked.close();
         if (ownedScheduler != null) {
             ownedScheduler.close();
+        }
+    }
+
+    /**
+     * Releases the lease of a thread that has called {@link System#exit} within a {@link LeaseFrame}, because that thread
+     * never resumes. A lease without a frame is not released, because it may have been passed to another thread.
+     */
+    private static void releaseIfExiting(ResourceLock lock, Moment now) {
+        Grant grant = lock.held();
+        RunningBody work = grant == null ? null : grant.runningBody;
+        if (grant != null && work != null && work.isExiting()) {
+            lock.onReleased(grant, now);
         }
     }
 
@@ -330,16 +339,12 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     }
 
     private long tick() {
-        long next = Alarm.NEVER;
-        for (Stripe stripe : stripes) {
-            next = Math.min(next, stripe.tick());
-        }
-        return next;
+        return stripes.stream().mapToLong(Stripe::tick).min().orElseThrow();
     }
 
     private Stripe stripe(Resource resource) {
         // Avoid the low bits, which the stripe's hash map needs to distribute its resources
-        return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPE_COUNT - 1];
+        return stripes.get((resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPE_COUNT - 1);
     }
 
     // ---- status: each held permit has its own, and the callers that wait for any permit appear under the lock
@@ -347,8 +352,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     @Override
     public List<LockStatus> locks() {
         Map<Resource, LockStatus> found = new HashMap<>();
-        List.of(stripes)
-                .forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
+        stripes.forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
         permits.locks().forEach(lock -> found.put(lock, withPermitWaiters(lock, found.get(lock))));
         return found.values().stream()
                 .filter(StripedLockManager::isInUse)
@@ -365,13 +369,12 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     public List<Acquisition> acquisitions(Resource resource, int maximum) {
         List<Acquisition> found = new ArrayList<>();
         long now = time.nanos();
-        Function<Waiter, Acquisition> toAcquisition = waiter -> new Acquisition(
-                waiter.holder, waiter.thread, false, Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
+        Function<Waiter, Acquisition> toAcquisition =
+                waiter -> new Acquisition(waiter.holder, waiter.thread, false, waiter.waitedUntil(now));
         stripe(resource).read(resource, lock -> {
             Grant grant = lock.held();
             if (grant != null && !grant.hasEnded() && maximum > 0) {
-                Duration heldFor = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
-                found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, heldFor));
+                found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, grant.heldUntil(now)));
             }
             return found.addAll(callers(lock)
                     .limit(maximum - found.size())
@@ -388,13 +391,12 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
     @Override
     public List<PermitStatus> permits() {
         Map<Resource, PermitStatus> found = new HashMap<>();
-        List.of(stripes)
-                .forEach(stripe -> stripe.forEach((resource, lock) -> {
-                    Grant grant = lock.held();
-                    if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Placeholder)) {
-                        addToCounts(grant.waiter, 1, 0, found);
-                    }
-                }));
+        stripes.forEach(stripe -> stripe.forEach((resource, lock) -> {
+            Grant grant = lock.held();
+            if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Placeholder)) {
+                addToCounts(grant.waiter, 1, 0, found);
+            }
+        }));
         permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> addToCounts(caller, 0, 1, found)));
         return List.copyOf(found.values());
     }
@@ -443,7 +445,7 @@ final class StripedLockManager implements DistributedLockManager, Acquirer.Queue
                 grant.waiter.holder,
                 grant.token(),
                 grant.grantedAt.instant(),
-                Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
+                grant.heldUntil(now.nanos()),
                 hold != null && grant.isHoldDelegatedToStore() ? hold.remaining(now) : grant.storeLease.remaining(now),
                 grant.hasEnded() ? LeaseState.RELEASED : grant.state());
     }

@@ -1,6 +1,7 @@
 package io.coordination.lock;
 
 import io.coordination.time.Moment;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,10 @@ class Waiter extends CompletableFuture<WaitOutcome> {
         this.holder = holder;
         this.ticket = ticket;
         this.startedAt = startedAt;
+    }
+
+    Duration waitedUntil(long nanos) {
+        return Duration.ofNanos(Math.max(0, nanos - startedAt.nanos()));
     }
 
     /** Whether the wait time is zero, so that a single attempt decides the outcome. */

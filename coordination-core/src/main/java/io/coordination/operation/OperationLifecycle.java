@@ -48,7 +48,7 @@ final class OperationLifecycle {
         if (unmetDependency != null) {
             return new Admission.Blocked(new Blocker.OnOperation(unmetDependency));
         }
-        SkipCause skipCause = scheduler.findNestedSkipCause(task, now.nanos());
+        SkipCause skipCause = scheduler.findSkipCause(task, now.nanos());
         if (skipCause != null) {
             task.outer = outer;
             task.state = OperationTask.State.FINISHED;

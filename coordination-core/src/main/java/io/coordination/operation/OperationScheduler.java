@@ -126,12 +126,12 @@ final class OperationScheduler {
     }
 
     private void linkDependencies(OperationTask task, long now) {
+        SkipCause skipCause = findSkipCause(task, now);
+        if (skipCause != null) {
+            dependencyResolver.skip(skipCause);
+            return;
+        }
         for (Dependency dependency : task.dependencies) {
-            SkipCause skipCause = findSkipCause(dependency, task, now);
-            if (skipCause != null) {
-                dependencyResolver.skip(skipCause);
-                return;
-            }
             OperationTask other = registry.find(dependency.id());
             if (other != null) {
                 task.waitFor(other, needsSuccess(dependency));
@@ -237,9 +237,9 @@ final class OperationScheduler {
         return null;
     }
 
-    /** Returns the reason for skipping a nested operation whose dependencies have finished, or null if it can run. */
+    /** Returns the reason for skipping an operation, or null if its dependencies are met or may yet be. */
     @Nullable
-    SkipCause findNestedSkipCause(OperationTask task, long now) {
+    SkipCause findSkipCause(OperationTask task, long now) {
         for (Dependency dependency : task.dependencies) {
             SkipCause skipCause = findSkipCause(dependency, task, now);
             if (skipCause != null) {

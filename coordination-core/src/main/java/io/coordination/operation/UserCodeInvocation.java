@@ -1,7 +1,6 @@
 package io.coordination.operation;
 
 import io.coordination.lock.Lease;
-import io.coordination.lock.LeaseFrame;
 import io.coordination.lock.LeaseLostException;
 import io.coordination.lock.LockNotAcquiredException;
 import io.coordination.operation.OperationSurroundings.Scope;
@@ -81,7 +80,6 @@ final class UserCodeInvocation {
         return thrown == null ? result : null;
     }
 
-    @SuppressWarnings("try") // the lease frame is only closed, never referenced
     private @Nullable Object runUnderLease() throws Exception {
         if (call.lease == null) {
             return run();
@@ -93,7 +91,7 @@ final class UserCodeInvocation {
         Object result = null;
         // If the lease is lost, closing its {@code LeaseFrame} throws LeaseLostException, or adds it to the body's
         // exception as suppressed.
-        try (LeaseFrame frame = bodyLease.enter()) {
+        try (var _ = bodyLease.enter()) {
             result = run();
         } catch (InterceptedCall.LeaseNeeded _) {
             return runUnderLease();
@@ -207,7 +205,6 @@ final class UserCodeInvocation {
         isVetoed = false;
     }
 
-    @SuppressWarnings("try") // the lease frame is only closed, never referenced
     private void undoUnderLease(
             CallLease callLease, @Nullable OperationInterceptor interceptor, Rollback rollback, RollbackContext context)
             throws Exception {
@@ -225,7 +222,7 @@ final class UserCodeInvocation {
             return;
         }
         try (lease;
-                LeaseFrame frame = lease.enter()) {
+                var _ = lease.enter()) {
             hasStarted = true;
             rollback.undo(context.withLease(lease));
         }

@@ -1,6 +1,6 @@
 package io.coordination.annotation;
 
-/** The policy for a call whose lock cannot be acquired because the store is unavailable. */
+/** The policy for a call whose lock cannot be acquired because the store is unavailable, strictest first. */
 public enum OnStoreFailure {
     /** The call fails with {@link io.coordination.lock.LockNotAcquiredException}. */
     FAIL,

@@ -145,7 +145,7 @@ class StripeTests {
     @Test
     void stripeLockIsReleasedAfterEveryCall() {
         release(acquire(seat(0)));
-        stripe.shutDown();
+        stripe.runAll(ResourceLock::shutDown);
         assertThat(stripe.timers.size()).isLessThanOrEqualTo(1);
 
         assertThat(CompletableFuture.supplyAsync(this::retainedResources))

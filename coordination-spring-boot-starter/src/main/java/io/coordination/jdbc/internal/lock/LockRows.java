@@ -327,13 +327,10 @@ public final class LockRows {
 
     /** Truncates a thread name, and replaces the characters that databases may reject. */
     private static String sanitizeThreadName(String thread) {
-        StringBuilder name = new StringBuilder();
-        int index = 0;
-        for (int count = 0; count < MAXIMUM_THREAD_NAME_LENGTH && index < thread.length(); count++) {
-            int c = thread.codePointAt(index);
-            name.appendCodePoint(Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c);
-            index += Character.charCount(c);
-        }
-        return name.toString();
+        return thread.codePoints()
+                .limit(MAXIMUM_THREAD_NAME_LENGTH)
+                .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
     }
 }

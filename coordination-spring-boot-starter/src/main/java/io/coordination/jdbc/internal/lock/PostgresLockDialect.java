@@ -76,20 +76,27 @@ public record PostgresLockDialect(Dialect dialect) implements LockDialect {
 
     public Sql takeAllSql(TakeRules rules, List<Claim> claims, String result) {
         return new Sql(
-                "insert into " + rules.table() + " as held " + rules.columns() + " select "
-                        + rules.row("id, lock_name, lock_key, owner, ticket, thread", dialect.now(), "lease")
-                        + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
-                        + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
-                        + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
-                        + " returning " + result,
-                claims.get(0).headroom(),
-                toTextArray(claims, Claim::id),
-                toTextArray(claims, Claim::name),
-                toTextArray(claims, Claim::key),
-                toTextArray(claims, Claim::owner),
-                claims.stream().mapToLong(Claim::ticket).toArray(),
-                toTextArray(claims, Claim::thread),
-                claims.stream().mapToLong(Claim::lease).toArray());
+                        "insert into " + rules.table() + " as held " + rules.columns() + " select "
+                                + rules.row("id, lock_name, lock_key, owner, ticket, thread", dialect.now(), "lease")
+                                + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
+                                + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
+                                + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
+                                + " returning " + result,
+                        claims.get(0).headroom(),
+                        toTextArray(claims, Claim::id))
+                .add("", toColumns(claims));
+    }
+
+    /** Returns an array for each column of the claims, except for their id. */
+    private static Object[] toColumns(List<Claim> claims) {
+        return new Object[] {
+            toTextArray(claims, Claim::name),
+            toTextArray(claims, Claim::key),
+            toTextArray(claims, Claim::owner),
+            claims.stream().mapToLong(Claim::ticket).toArray(),
+            toTextArray(claims, Claim::thread),
+            claims.stream().mapToLong(Claim::lease).toArray()
+        };
     }
 
     @Override
@@ -97,27 +104,32 @@ public record PostgresLockDialect(Dialect dialect) implements LockDialect {
         List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
         HexFormat hex = HexFormat.of();
         Sql search = new Sql(
-                PERMIT_SEARCH.formatted(
-                        rules.table(),
-                        rules.columns(),
-                        rules.row("id, lock_name, lock_key || suffix, owner, ticket, thread", dialect.now(), "lease"),
-                        dialect.now(),
-                        Permit.SEPARATOR,
-                        LeaseRow.RESERVATION_MICROS,
-                        GRANT_SETTINGS),
-                toTextArray(searches, PermitClaim::idPrefix),
-                toTextArray(
-                        searches,
-                        permit -> hex.formatHex(permit.first().lock().key().getBytes(StandardCharsets.UTF_8))),
-                toTextArray(claims, Claim::name),
-                toTextArray(claims, Claim::key),
-                toTextArray(claims, Claim::owner),
-                claims.stream().mapToLong(Claim::ticket).toArray(),
-                toTextArray(claims, Claim::thread),
-                claims.stream().mapToLong(Claim::lease).toArray(),
-                searches.stream().mapToInt(permit -> permit.first().number()).toArray(),
-                searches.stream().mapToInt(permit -> permit.first().limit()).toArray(),
-                claims.get(0).headroom());
+                        PERMIT_SEARCH.formatted(
+                                rules.table(),
+                                rules.columns(),
+                                rules.row(
+                                        "id, lock_name, lock_key || suffix, owner, ticket, thread",
+                                        dialect.now(),
+                                        "lease"),
+                                dialect.now(),
+                                Permit.SEPARATOR,
+                                LeaseRow.RESERVATION_MICROS,
+                                GRANT_SETTINGS),
+                        toTextArray(searches, PermitClaim::idPrefix),
+                        toTextArray(
+                                searches,
+                                permit -> hex.formatHex(
+                                        permit.first().lock().key().getBytes(StandardCharsets.UTF_8))))
+                .add("", toColumns(claims))
+                .add(
+                        "",
+                        searches.stream()
+                                .mapToInt(permit -> permit.first().number())
+                                .toArray(),
+                        searches.stream()
+                                .mapToInt(permit -> permit.first().limit())
+                                .toArray(),
+                        claims.get(0).headroom());
         return dialect.query(
                 jdbc,
                 search,

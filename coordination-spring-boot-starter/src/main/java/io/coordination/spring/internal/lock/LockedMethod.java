@@ -21,6 +21,7 @@ import io.coordination.spring.job.ScheduledCall;
 import io.coordination.spring.method.ConfiguredLocks;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +70,7 @@ public record LockedMethod(
 
     /** Notes that the method has failed under its lease, so that a retry of this call is not skipped. */
     public void onAttemptFailed(MethodInvocation invocation, Lease lease, Throwable failure) {
-        boolean maySkip = onStoreFailure() == OnStoreFailure.SKIP
-                || declaredLocks.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
+        boolean maySkip = onStoreFailure() == OnStoreFailure.SKIP || maySkipWhenBusy();
         // Spring subscribes to the same publisher for each tick. Only in a job does that differ from a retry.
         boolean mayBeNextTick = returnType.isPublisher()
                 && ScheduledCall.of(invocation) == null
@@ -104,9 +104,13 @@ public record LockedMethod(
 
     /** Whether a call that finds a lock busy may still run later. */
     public boolean mayWait() {
-        return declaredLocks.stream()
-                .noneMatch(lock -> lock.whenBusy() == WhenBusy.SKIP
-                        || Duration.ZERO.equals(lock.options().waitAtMost()));
+        return !maySkipWhenBusy()
+                && declaredLocks.stream()
+                        .noneMatch(lock -> Duration.ZERO.equals(lock.options().waitAtMost()));
+    }
+
+    private boolean maySkipWhenBusy() {
+        return declaredLocks.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
     }
 
     public boolean abortsOnLeaseLoss() {
@@ -115,14 +119,10 @@ public record LockedMethod(
 
     /** Returns the strictest policy of all locks, because a store failure leaves the call without any of them. */
     public OnStoreFailure onStoreFailure() {
-        if (hasStoreFailurePolicy(OnStoreFailure.FAIL)) {
-            return OnStoreFailure.FAIL;
-        }
-        return hasStoreFailurePolicy(OnStoreFailure.SKIP) ? OnStoreFailure.SKIP : OnStoreFailure.PROCEED;
-    }
-
-    private boolean hasStoreFailurePolicy(OnStoreFailure policy) {
-        return declaredLocks.stream().anyMatch(lock -> lock.onStoreFailure() == policy);
+        return declaredLocks.stream()
+                .map(DeclaredLock::onStoreFailure)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /**
@@ -194,7 +194,7 @@ public record LockedMethod(
     }
 
     private void checkPolicies(List<String> problems) {
-        if (declaredLocks.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP)) {
+        if (maySkipWhenBusy()) {
             checkCanSkip("whenBusy", problems);
         }
         if (onStoreFailure() == OnStoreFailure.SKIP) {

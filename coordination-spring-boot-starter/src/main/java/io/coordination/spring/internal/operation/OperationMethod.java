@@ -121,9 +121,6 @@ public record OperationMethod(
     }
 
     private List<Dependency> resolveDependencies(@Nullable String idValue, ProxyMethodInvocation call) {
-        if (declaration.dependsOn().isEmpty() && dependencyIdExpressions.isEmpty()) {
-            return List.of();
-        }
         List<Dependency> result = new ArrayList<>();
         if (idValue != null) {
             declaration

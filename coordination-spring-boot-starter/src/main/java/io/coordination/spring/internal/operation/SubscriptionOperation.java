@@ -192,7 +192,7 @@ public final class SubscriptionOperation {
     /** Returns the held leases that cover resources of this call. */
     private List<Lease> findEnclosingLeases(Map<Resource, Lease> heldLeases) {
         LockSet locks = call.locks();
-        return locks == null || heldLeases.isEmpty()
+        return locks == null
                 ? List.of()
                 : locks.resources().stream()
                         .map(heldLeases::get)
