@@ -10,6 +10,7 @@ import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.LeaseListener;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.operation.InterceptedCall;
 import io.coordination.operation.OperationContext;
 import java.util.HashSet;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class LockGuard implements LeaseListener {
 
     private final JournalComponents components;
     private final Takeover takeover;
-    private volatile Supplier<@Nullable BooleanSupplier> poolChecks = () -> null;
+    private volatile Supplier<@Nullable PoolCheck> poolChecks = () -> null;
 
     LockGuard(JournalComponents components, Takeover takeover) {
         this.components = components;

@@ -4,13 +4,13 @@ import io.coordination.lock.Deadlock;
 import io.coordination.lock.Resource;
 import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.lock.internal.Wait;
 import io.coordination.time.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +27,13 @@ final class NextHolder {
 
     private final JournalComponents components;
     private final FenceableLease granted;
-    private final @Nullable BooleanSupplier poolCheck;
+    private final @Nullable PoolCheck poolCheck;
 
     NextHolder(
             JournalComponents components,
             FenceableLease granted,
             List<LeaseOwner> owners,
-            @Nullable BooleanSupplier poolCheck) {
+            @Nullable PoolCheck poolCheck) {
         this.components = components;
         this.granted = granted;
         this.owners = owners;
@@ -48,11 +48,11 @@ final class NextHolder {
         Object unused = result.whenComplete((_, _) -> timeout.cancel());
     }
 
-    /** Begins a wait for the rollbacks on the calling thread. The holder is next, so the guard of the pool spares it. */
+    /** Begins a wait for the rollbacks on the calling thread. */
     Wait waitForCallingThread() {
         List<LeaseOwner> worker = List.of(LeaseOwner.ofThread());
         Wait wait = new Edge(() -> worker, Takeover.CALLER_TIMEOUT);
-        wait.begin(null);
+        wait.begin(poolCheck);
         return wait;
     }
 

@@ -27,7 +27,7 @@ final class RollbackWatchdog implements AutoCloseable {
         List<LeaseOwner> owners = LeaseOwner.enteredByThread();
         owners.add(LeaseOwner.ofThread());
         this.stopGuard = new PoolGuard(step.operationId(), owners, context::schedule, owner::startedAttemptCount)
-                .start(step.rollbackTimeout().dividedBy(2));
+                .start(step.rollbackTimeout().dividedBy(2), null);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.coordination.lock;
 
 import io.coordination.lock.internal.Hold;
 import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.internal.Futures;
 import io.coordination.time.Scheduler;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -131,14 +131,14 @@ final class Acquirer {
             return waiter;
         }
         boolean holdsLease = caller.owners().stream().anyMatch(LeaseOwner::mayHoldLease);
-        BooleanSupplier isPoolFull = caller.isBlocking() ? threads.findPoolCheck() : null;
+        PoolCheck poolCheck = caller.isBlocking() ? threads.findPoolCheck() : null;
         CompletableFuture<WaitOutcome> outcome = new CompletableFuture<>();
         waiter.thenAccept(outcome::complete);
         trace(waiter, outcome);
-        if (holdsLease || isPoolFull != null || caller.operation() != null) {
+        if (holdsLease || poolCheck != null || caller.operation() != null) {
             LockWait wait = new LockWait(waiter, caller, outcome, manager, refusal -> queues.refuse(waiter, refusal));
-            wait.begin(isPoolFull);
-            if (caller.isBlocking() && holdsLease || isPoolFull != null) {
+            wait.begin(poolCheck);
+            if (caller.isBlocking() && holdsLease || poolCheck != null) {
                 blocked.add(wait);
             }
             outcome.whenComplete((result, cancelled) -> {

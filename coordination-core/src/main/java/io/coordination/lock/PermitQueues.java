@@ -163,8 +163,8 @@ final class PermitQueues {
         @Override
         public boolean isProbablyFree(Permit permit) {
             Resource resource = permit.resource();
-            Boolean isHeld = manager.stripes.apply(resource).read(resource, permitLock -> permitLock.held() != null);
-            return !Boolean.TRUE.equals(isHeld) && manager.store.isProbablyFree(resource);
+            return manager.stripes.apply(resource).read(resource, ResourceLock::held) == null
+                    && manager.store.isProbablyFree(resource);
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.coordination.lock.internal.Hold.Kind;
 import io.coordination.lock.internal.LeaseListener;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.runtime.RunningBody;
 import io.coordination.runtime.internal.ThreadState;
 import java.util.Comparator;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ final class ThreadHolds implements LeaseListener.Callers {
     }
 
     @Override
-    public @Nullable BooleanSupplier findPoolCheck() {
+    public @Nullable PoolCheck findPoolCheck() {
         return listeners.ask(LeaseListener::findPoolCheck);
     }
 

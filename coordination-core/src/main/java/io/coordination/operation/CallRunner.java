@@ -100,7 +100,7 @@ final class CallRunner {
             // It cannot be aborted, so any other wait in a deadlock gives way first
             try (OperationWait wait = stepLock.beginWait(
                     new OperationWait.Request(call.id, null, new Blocker.OnOperation(nested), isOver, Long.MAX_VALUE),
-                    null)) {
+                    call.findPoolCheck())) {
                 wait.breakDeadlocks();
                 stepLock.awaitUninterruptibly(isOver);
             }
@@ -333,7 +333,7 @@ final class CallRunner {
             UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                Runnable stopGuard = createPoolGuard().start(target.options.rollbackTimeout());
+                Runnable stopGuard = createPoolGuard().start(target.options.rollbackTimeout(), call.findPoolCheck());
                 invocation.runRollback(target, rollback, context, failedRollbacks);
                 stopGuard.run();
                 if (invocation.thrown != null) {

@@ -6,9 +6,11 @@ import io.coordination.lock.internal.FenceableLease;
 import io.coordination.lock.internal.Hold;
 import io.coordination.lock.internal.LeaseOwner;
 import io.coordination.lock.internal.Leases;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.operation.OperationInterceptor.Result;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.ResultFuture.Milestone;
+import io.coordination.operation.internal.OperationTransactions;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.RunningBody;
@@ -309,6 +311,12 @@ final class OperationCall<T extends @Nullable Object> extends OperationTask
         if (grantedCondition != null) {
             grantedCondition.signal();
         }
+    }
+
+    /** Returns null unless the calling thread keeps a connection. */
+    @Nullable
+    PoolCheck findPoolCheck() {
+        return surrounding.transactions() instanceof OperationTransactions pooled ? pooled.findPoolCheck() : null;
     }
 
     boolean hasLeases() {

@@ -1,9 +1,9 @@
 package io.coordination.operation;
 
 import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.operation.OperationWait.Request;
 import io.coordination.operation.ResultFuture.Milestone;
-import io.coordination.operation.internal.OperationTransactions;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.time.Alarm;
 import io.coordination.time.Moment;
@@ -41,7 +41,7 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
     /** Waits until a call on its own thread starts, or ends without having started. */
     void awaitTurn(OperationCall<?> call) throws InterruptedException {
         boolean isPending = stepLock.runLocked(call::isPending);
-        BooleanSupplier poolCheck = isPending ? findPoolCheck(call) : null;
+        PoolCheck poolCheck = isPending ? call.findPoolCheck() : null;
         if (!isPending || poolCheck == null && !threads.mayBeAwaited()) {
             stepLock.awaitTurn(call);
             return;
@@ -94,8 +94,8 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
         }
         Moment start = stepLock.time.now();
         long deadline = nanos == Alarm.NEVER ? NO_DEADLINE : start.micros() + nanos / 1_000;
-        try (OperationWait wait =
-                stepLock.beginWait(new Request(id, lender, blocker, isOver, deadline), findPoolCheck(lender))) {
+        try (OperationWait wait = stepLock.beginWait(
+                new Request(id, lender, blocker, isOver, deadline), lender == null ? null : lender.findPoolCheck())) {
             Object unused = wait.aborted.thenRun(() -> stepLock.run((now, effects) -> stepLock.recordProgress()));
             boolean isSearchDue = true;
             while (true) {
@@ -118,12 +118,6 @@ record SlotLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner r
                 }
             }
         }
-    }
-
-    private static @Nullable BooleanSupplier findPoolCheck(@Nullable OperationCall<?> call) {
-        return call != null && call.surrounding.transactions() instanceof OperationTransactions pooled
-                ? pooled.findPoolCheck()
-                : null;
     }
 
     /** Lends the execution slot until it is returned. Returns false if no operation needs it. */

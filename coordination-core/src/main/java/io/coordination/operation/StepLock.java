@@ -1,6 +1,7 @@
 package io.coordination.operation;
 
 import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.runtime.BriefSpin;
 import io.coordination.runtime.EffectQueue;
 import io.coordination.runtime.InterruptibleThread;
@@ -126,7 +127,7 @@ final class StepLock {
     }
 
     /** Begins a wait of the calling thread. */
-    OperationWait beginWait(OperationWait.Request request, @Nullable BooleanSupplier poolCheck) {
+    OperationWait beginWait(OperationWait.Request request, @Nullable PoolCheck poolCheck) {
         List<LeaseOwner> owners = LeaseOwner.enteredByThread();
         owners.addFirst(LeaseOwner.ofThread());
         // Another thread than its own may start a step of an operation

@@ -7,10 +7,10 @@ import io.coordination.jdbc.internal.transaction.ThreadTransaction;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome;
 import io.coordination.jdbc.internal.transaction.TransactionOutcome.Status;
 import io.coordination.jdbc.internal.transaction.TransactionTracker;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.operation.Operation;
 import io.coordination.operation.OperationSurroundings;
 import io.coordination.operation.internal.OperationTransactions;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -74,7 +74,7 @@ public final class SpringTransactions implements OperationSurroundings, Transact
         }
 
         @Override
-        public @Nullable BooleanSupplier findPoolCheck() {
+        public @Nullable PoolCheck findPoolCheck() {
             return new PoolWaits().findPoolCheck();
         }
 

@@ -3,7 +3,6 @@ package io.coordination.lock.internal;
 import io.coordination.lock.Lease;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ public interface LeaseListener {
 
         /** Asks all listeners; see {@link LeaseListener#findPoolCheck}. */
         @Nullable
-        BooleanSupplier findPoolCheck();
+        PoolCheck findPoolCheck();
 
         /** Forgets the leases that the calling thread has acquired, but has neither entered nor closed. */
         void forgetUnboundLeases();
@@ -31,10 +30,10 @@ public interface LeaseListener {
     default void connect(Callers callers) {}
 
     /**
-     * Called on a thread that is about to block for a lock. Must not block. If the thread keeps a connection, returns
-     * whether others are waiting for its pool.
+     * Called on a thread that is about to block for a lock. Must not block. Returns null unless the thread keeps a
+     * connection.
      */
-    default @Nullable BooleanSupplier findPoolCheck() {
+    default @Nullable PoolCheck findPoolCheck() {
         return null;
     }
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PoolGuard extends Wait {
 
-    /** The waits in this JVM whose threads keep a connection, with the checks whether its pool is full. */
-    static final Map<Wait, BooleanSupplier> WAITS = new ConcurrentHashMap<>();
+    /** The waits in this JVM whose threads keep a connection. */
+    static final Map<Wait, PoolCheck> WAITS = new ConcurrentHashMap<>();
 
     /** A pool that is merely busy has given the rollback a connection within this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -61,9 +60,10 @@ public final class PoolGuard extends Wait {
      * Returns the action that ends the watch, on the same thread.
      *
      * @param doubt how long a rollback is assumed to need no connection, unless its thread asks for one
+     * @param poolCheck null unless that thread keeps another connection meanwhile
      */
-    public Runnable start(Duration doubt) {
-        begin(null);
+    public Runnable start(Duration doubt, @Nullable PoolCheck poolCheck) {
+        begin(poolCheck);
         Scheduler.Scheduled first = timer.apply(PATIENCE, () -> check(-1, doubt.minus(PATIENCE)));
         return () -> {
             rollback.leave();
@@ -101,11 +101,13 @@ public final class PoolGuard extends Wait {
         return isStarved;
     }
 
-    /** One stuck caller is enough, because the other connections may be kept by threads that wait outside the graph. */
+    /** One stuck caller is enough, because the others may wait for holders that wait for the pool. */
     @Override
     public List<LeaseOwner> findBlockers(Resource wanted) {
         return WAITS.entrySet().stream()
-                .filter(entry -> entry.getValue().getAsBoolean())
+                // A wait without a deadline cannot give way
+                .filter(entry -> entry.getKey().description.deadlineMicros() < Long.MAX_VALUE
+                        && entry.getValue().isExhaustedBy(WAITS.values()))
                 .map(entry -> entry.getKey().owners.getFirst())
                 .toList();
     }

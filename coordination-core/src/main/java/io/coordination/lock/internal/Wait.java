@@ -5,7 +5,6 @@ import io.coordination.lock.Resource;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public abstract class Wait implements AutoCloseable {
      *
      * @param poolCheck see {@link LeaseListener#findPoolCheck}
      */
-    public final void begin(@Nullable BooleanSupplier poolCheck) {
+    public final void begin(@Nullable PoolCheck poolCheck) {
         if (poolCheck != null) {
             PoolGuard.WAITS.put(this, poolCheck);
         }

@@ -1,7 +1,7 @@
 package io.coordination.operation.internal;
 
 import io.coordination.Transactions;
-import java.util.function.BooleanSupplier;
+import io.coordination.lock.internal.PoolCheck;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,5 +22,5 @@ public interface OperationTransactions extends Transactions {
 
     /** See {@link io.coordination.lock.internal.LeaseListener#findPoolCheck}. */
     @Nullable
-    BooleanSupplier findPoolCheck();
+    PoolCheck findPoolCheck();
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.internal.LeaseListener;
 import io.coordination.lock.internal.LeaseOwner;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.lock.internal.PoolGuard;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,8 +27,8 @@ class StarvedRollbackTests {
             .scheduler(time)
             .listener(new LeaseListener() {
                 @Override
-                public BooleanSupplier findPoolCheck() {
-                    return () -> true;
+                public PoolCheck findPoolCheck() {
+                    return _ -> true;
                 }
             })
             .build();
@@ -76,7 +76,7 @@ class StarvedRollbackTests {
                                 List.of(LeaseOwner.ofThread()),
                                 (delay, check) -> time.at(time.nanos() + delay.toNanos(), check),
                                 () -> 0)
-                        .start(Duration.ZERO);
+                        .start(Duration.ZERO, null);
                 time.advance(Duration.ofSeconds(2));
                 assertThat(waits.findHolds(SEAT)).containsExactly(new Deadlock.Hold(SEAT, caller));
 

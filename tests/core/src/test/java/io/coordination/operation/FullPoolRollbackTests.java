@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.coordination.Transactions;
+import io.coordination.lock.internal.PoolCheck;
 import io.coordination.operation.OperationSurroundings.Scope;
 import io.coordination.operation.OperationSurroundings.Surrounding;
 import io.coordination.operation.internal.OperationTransactions;
@@ -46,7 +47,7 @@ class FullPoolRollbackTests {
         }
 
         @Override
-        public @Nullable BooleanSupplier findPoolCheck() {
+        public @Nullable PoolCheck findPoolCheck() {
             return null;
         }
 

@@ -61,6 +61,11 @@ public final class PoolState {
                 };
     }
 
+    /** Returns the number of connections in use, or -1 for a pool of an unknown kind. */
+    public static int countActive(DataSource pool) {
+        return KnownDataSources.isKnown(pool) ? read(pool, ACTIVE) : -1;
+    }
+
     /** Asks for a connection in the background, unless an earlier request is still waiting for one. */
     private static boolean isProbeWaiting(DataSource dataSource) {
         long now = System.nanoTime();

@@ -182,12 +182,8 @@ public final class LockRows {
         Statements statements = new Statements(jdbc);
         statements.execute(steps.get(0));
         List<LeaseRow> released = statements.queryNow(steps.get(1), LeaseRow::mapRow);
-        released.removeIf(row -> !row.next().isEmpty() && tickets.contains(row.next()));
-        for (LeaseRow row : released) {
-            if (!row.next().isEmpty()) {
-                onReserved.accept(row);
-            }
-        }
+        released.removeIf(row -> tickets.contains(row.next()));
+        released.stream().filter(row -> !row.next().isEmpty()).forEach(onReserved);
         return released.size() == ids.size();
     }
 

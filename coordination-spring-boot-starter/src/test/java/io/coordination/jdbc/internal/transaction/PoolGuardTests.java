@@ -117,7 +117,7 @@ class PoolGuardTests {
         whileStarved = () -> {
             try (Wait victim = new LockedCaller(first, second, 0);
                     Wait other = new LockedCaller(second, first, 1)) {
-                victim.begin(() -> true);
+                victim.begin(_ -> true);
                 other.begin(null);
                 other.breakDeadlocks();
             }
@@ -143,7 +143,7 @@ class PoolGuardTests {
         try (pool;
                 Wait wait = new LockedCaller(new LeaseOwner(), awaited, 0)) {
             Connection kept = pool.getConnection();
-            wait.begin(() -> true);
+            wait.begin(_ -> true);
             Thread thread = Thread.ofPlatform().start(() -> {
                 Runnable stop = new PoolGuard(
                                 "sale-1",
@@ -153,7 +153,7 @@ class PoolGuardTests {
                                     return () -> {};
                                 },
                                 () -> 0)
-                        .start(doubt);
+                        .start(doubt, null);
                 rollback.run();
                 stop.run();
             });
