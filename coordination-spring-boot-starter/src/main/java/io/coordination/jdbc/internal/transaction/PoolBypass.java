@@ -54,7 +54,7 @@ public final class PoolBypass implements Connections {
     private final Map<DataSource, Login> loginsOfPools = Collections.synchronizedMap(new WeakHashMap<>());
     private final WarningLimit warning = new WarningLimit();
 
-    PoolBypass(OwnConnections own, Substitute substitute) {
+    public PoolBypass(OwnConnections own, Substitute substitute) {
         this.own = own;
         this.dataSource = own.dataSource();
         this.pooled = BorrowedConnections.ofCaller(dataSource);

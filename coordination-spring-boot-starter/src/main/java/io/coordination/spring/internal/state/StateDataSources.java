@@ -66,7 +66,7 @@ public record StateDataSources(DataSources databases) {
 
     /** @throws DataAccessException if the database does not respond */
     StateTableStatus status(DataSource dataSource) {
-        return StateTableStatus.detect(dataSource, databases.jdbc.stateTable());
+        return StateTableStatus.detect(databases.ownConnections.of(dataSource), databases.jdbc.stateTable());
     }
 
     /** Also true if the database does not respond, because a state that is looked up in the wrong database would be reset to its initial value. */

@@ -1,12 +1,13 @@
 package io.coordination.spring.internal.state;
 
-import io.coordination.jdbc.internal.connection.BorrowedConnections;
 import io.coordination.jdbc.internal.connection.Database;
+import io.coordination.jdbc.internal.connection.OwnConnections;
 import io.coordination.jdbc.internal.connection.Timeouts;
 import io.coordination.jdbc.internal.schema.Feature;
 import io.coordination.jdbc.internal.schema.MissingTableException;
 import io.coordination.jdbc.internal.schema.TableSet;
-import javax.sql.DataSource;
+import io.coordination.jdbc.internal.transaction.PoolBypass;
+import io.coordination.jdbc.internal.transaction.Substitute;
 
 /** Whether a database contains shared states. The combined schema script creates the state table even for applications that store their states elsewhere. */
 enum StateTableStatus {
@@ -15,9 +16,11 @@ enum StateTableStatus {
     PRESENT;
 
     /** @throws DataAccessException if that is unknown */
-    static StateTableStatus detect(DataSource dataSource, String table) {
+    static StateTableStatus detect(OwnConnections own, String table) {
         TableSet tables = new TableSet(Feature.STATE, table);
-        Database database = new Database(BorrowedConnections.ofCaller(dataSource), Timeouts.DEFAULT_TIMEOUT, tables);
+        // The first use of a state may ask this in a transaction, while the pool is full
+        Database database =
+                new Database(new PoolBypass(own, Substitute.withOnlyTable(table)), Timeouts.DEFAULT_TIMEOUT, tables);
         try {
             return !tables.exists(database)
                     ? NO_TABLE

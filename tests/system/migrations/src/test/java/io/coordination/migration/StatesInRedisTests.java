@@ -18,6 +18,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -99,6 +100,21 @@ class StatesInRedisTests {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL, true", "POSTGRESQL, false", "MARIADB, true"})
+    void firstUseNeedsNoSecondConnectionOfThePool(Server server, boolean hasTable) throws Exception {
+        Database database = server.createEmptyDatabase().runScript(server.allTablesScript());
+        if (!hasTable) {
+            database.jdbc().execute("drop table " + StateTable.DEFAULT_NAME);
+        }
+        try (ConfigurableApplicationContext context = start(database, "full" + server + hasTable, 1)) {
+            writeAndRollBack(context, "1");
+
+            assertThat(context.getBean(SharedStateStore.class).load("order", "1"))
+                    .isEqualTo(hasTable ? null : PAID);
+        }
+    }
+
     private static void writeAndRollBack(ConfigurableApplicationContext context, String key) {
         context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
             assertThatNoException()
@@ -163,9 +179,14 @@ class StatesInRedisTests {
     }
 
     private static ConfigurableApplicationContext start(Database database, String prefix) {
+        return start(database, prefix, 10);
+    }
+
+    private static ConfigurableApplicationContext start(Database database, String prefix, int poolSize) {
         return Shop.start(
                 database,
                 List.of(Application.class),
+                "spring.datasource.hikari.maximum-pool-size=" + poolSize,
                 "coordination.store=redis",
                 "coordination.redis.prefix=" + prefix,
                 "spring.data.redis.port=" + RealRedis.connections().getPort());
