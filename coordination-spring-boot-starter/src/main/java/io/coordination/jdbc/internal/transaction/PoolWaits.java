@@ -6,7 +6,7 @@ import io.coordination.lock.internal.LeaseListener;
 import io.coordination.lock.internal.PoolCheck;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -29,7 +29,7 @@ public record PoolWaits(LongSupplier nanos) implements LeaseListener {
 
     @Override
     public @Nullable PoolCheck findPoolCheck() {
-        Map<DataSource, BooleanSupplier> pools = new IdentityHashMap<>(2);
+        Map<DataSource, BooleanSupplier> pools = HashMap.newHashMap(1);
         for (Object key : TransactionOutcome.heldResources().keySet()) {
             if (key instanceof DataSource dataSource) {
                 DataSource pool = Objects.requireNonNullElse(KnownDataSources.findPool(dataSource), dataSource);
