@@ -78,7 +78,8 @@ class SilentConnectionsTests {
                     RedisWakeUps wakeUps = new RedisWakeUps(connections, client, new ProcessId("a", 1))) {
                 RedisLeaseStore store = new RedisLeaseStore(connections, client, 0);
                 LeaseRequest heldRequest = LeaseStoreFixture.request(SEAT, "a");
-                store.acquire(heldRequest);
+                // The first call also loads the client, which can take longer than its timeout
+                awaitRecovery().until(() -> store.acquire(heldRequest) instanceof AcquireAnswer.Granted);
                 awaitWakeUp(wakeUps, client);
 
                 firewall.dropConnections();
